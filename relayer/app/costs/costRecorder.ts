@@ -14,7 +14,8 @@ type Deps = Pick<Context, "config" | "store" | "log" | "metrics"> & { readonly c
 
 /**
  * Returns the part of pruning that records the costs of final transactions, which are themselves deleted after a day.
- * A failure does not hold up pruning, because every round of that day tries again.
+ * A failure does not hold up pruning, because every round of that day tries again. A backlog does, because late pruning
+ * only takes disk space, while the cost of a pruned transaction is lost.
  */
 export function costRecorder(deps: Deps): ChainPlan {
   const { config, store } = deps;

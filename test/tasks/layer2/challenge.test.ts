@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, getAddress } from "ethers";
 import type { Challenged } from "../../../tasks/layer2/contract/challenge";
 import { Layer2, bodyOf, commitmentOf } from "../../support/layer2/rollup";
@@ -17,6 +17,18 @@ const BURNED = "0x000000000000000000000000000000000000dEaD";
 async function loadPosted() {
   const fixture = await loadFixture(postedLayer2);
   return { ...fixture, layer2: await fixture.layer2.copy() };
+}
+
+/** Leaves the prover with the reward of a fraud proof, which it has not withdrawn. */
+async function loadRewarded() {
+  const fixture = await loadPosted();
+  const { rollup, layer2 } = fixture;
+  const prover = await ethers.provider.getSigner(Number(PROVER));
+  const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
+  await rollup.connect(prover).commitProof(commitmentOf(lie, 0, prover.address));
+  await ethers.provider.send("evm_mine", []);
+  await rollup.connect(prover).proveFraud(layer2.proofOf(lie, 0, prover.address));
+  return fixture;
 }
 
 describe("layer2:challenge", () => {
@@ -78,13 +90,22 @@ describe("layer2:challenge", () => {
     expect(await rollup.isProvenInvalid(lie.hash)).to.equal(false);
   });
 
+  it("checks the batches with --dry-run even if the account cannot be opened", async () => {
+    const { file } = await loadPosted();
+    expect(await challenge(file, { dryRun: true, from: "99" })).to.include({ validUpTo: 2n });
+  });
+
+  it("checks the batches with --dry-run even if the earlier reward could not be withdrawn", async () => {
+    const { file, rollup } = await loadRewarded();
+    await setBalance(await rollup.getAddress(), 0n);
+    const { validUpTo, lines } = await recordingSay(() => challenge(file, { dryRun: true, quiet: false }));
+    expect(validUpTo).to.equal(2n);
+    expect(lines.join("\n")).to.contain("could not be withdrawn");
+  });
+
   it("withdraws an unclaimed reward from an earlier fraud proof", async () => {
-    const { file, rollup, layer2 } = await loadPosted();
+    const { file, rollup } = await loadRewarded();
     const [, , , , , , , prover] = await ethers.getSigners();
-    const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
-    await rollup.connect(prover!).commitProof(commitmentOf(lie, 0, prover!.address));
-    await ethers.provider.send("evm_mine", []);
-    await rollup.connect(prover!).proveFraud(layer2.proofOf(lie, 0, prover!.address));
     const half = (await rollup.BOND()) / 2n;
     expect(await rollup.owed(prover!, ZeroAddress)).to.equal(half);
     const before = await ethers.provider.getBalance(PAYOUT);

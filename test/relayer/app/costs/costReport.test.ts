@@ -274,6 +274,32 @@ describe("relayer costs command", () => {
     expect((await costs()).total.spent).to.equal(spent);
   });
 
+  it("records the costs that follow a receipt which cannot be read", async () => {
+    for (let count = 0; count < 3; count++) await send(STRANGER);
+    const [unreadable] = await store.costs.signedWith(ACCOUNT, 0n);
+    change = (_, result, [hash]) => (hash === unreadable?.hash ? { ...(result as object), gasUsed: null } : result);
+    await record();
+    expect(await store.costs.unrecordedNonces(ACCOUNT)).to.deep.equal([0n]);
+  });
+
+  it("ends a round after five unreadable receipts in a row, but not after five with readable ones between", async () => {
+    for (let count = 0; count < 10; count++) await send(STRANGER);
+    let receipts = 0;
+    const spoiling =
+      (interval: number): Change =>
+      (method, result) => {
+        if (method !== "eth_getTransactionReceipt") return result;
+        return receipts++ % interval === 0 ? { ...(result as object), gasUsed: null } : result;
+      };
+    change = spoiling(1);
+    await record();
+    expect(receipts).to.equal(5);
+    receipts = 0;
+    change = spoiling(2);
+    await record();
+    expect(await store.costs.unrecordedNonces(ACCOUNT)).to.deep.equal([0n, 2n, 4n, 6n, 8n]);
+  });
+
   it("reports expired costs as unknown, and the days after the last of them as complete", async () => {
     await send(STRANGER);
     await send(STRANGER);
