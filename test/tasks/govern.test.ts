@@ -235,7 +235,9 @@ describe("govern:* tasks (proposals, and handing the multisig's roles over to th
     const vetoed = await propose("ReleaseSchedule.setPhase(6,1)");
     await queued(vetoed);
     await ask("role:call", GUARDIAN, { contract: "ReleaseSchedule", function: "setPhase", args: "6,1", cancel: true });
-    expect(statesOf(await ask("govern:show", HOLDER, { proposal: vetoed }))).to.deep.equal(["cancelled"]);
+    const shown = await ask<readonly ShownProposal[]>("govern:show", HOLDER, { proposal: vetoed });
+    expect(statesOf(shown)).to.deep.equal(["cancelled"]);
+    expect(shown[0]).to.include.keys("votes", "quorum");
     expect((await schedule.phaseOf(6)).total).to.equal(total);
 
     const proposal = await propose("ReleaseSchedule.setPhase(6,2)");

@@ -35,7 +35,8 @@ describe("mining:* tasks (payment rewards)", () => {
     expect(await deployment.mining!.paidOf(bob, payment.bill)).to.equal(parseEther("1000"));
 
     await time.increase(2n * DAY);
-    expect(await ask("show", { account: "bakery" })).to.include({ mined: parseEther("10") });
+    const shown = { mined: parseEther("10"), "campaign.dailyIssue": parseEther("50") };
+    expect(await ask("show", { account: "bakery" })).to.nested.include(shown);
     await ask("claim");
     await ask("collect");
     await token.setFee(1_000);

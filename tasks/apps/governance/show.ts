@@ -49,13 +49,13 @@ withSessionParams(
     const { votes, snapshot, deadline, eta } = await governed.governance.status(id);
     const [against, inFavour, abstain] = [votes.against, votes.for, votes.abstain].map(formatEther);
     const [from, until] = [snapshot, deadline].map(formatTime);
-    const quorum = formatEther((await governed.governance.rules()).quorum);
+    const { quorum } = await governed.governance.rules();
     session.say(`Description (written by the proposer and not verified):\n${text.replace(/^/gm, "  > ")}`);
     session.say(`Calls:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
     session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
-    session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
+    session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${formatEther(quorum)}`);
     if (await governed.governance.canCancel(id, ZeroAddress)) {
       session.say("The proposer is below the threshold, so anyone can cancel this proposal with govern:cancel.");
     }
-    return shown.map((proposal) => ({ ...proposal, votes, snapshot, deadline, eta }));
+    return shown.map((proposal) => ({ ...proposal, votes, quorum, snapshot, deadline, eta }));
   });

@@ -75,5 +75,16 @@ campaignTask("mining:show", "Shows a token's rewards campaign and an account's b
       session.say(`${holder}: points for ${showCOS(points)} today, ${show(locked)} locked`);
       session.say(`  ${show(mined)} to claim, ${showCOS(earned)} to collect`);
     }
-    return { points, mined, locked, earned };
+    const { operator, dailyIssue, ceiling, unmined, reserve, stream } = all;
+    const campaign = {
+      operator,
+      dailyIssue,
+      ceiling,
+      unmined,
+      reserve,
+      locked: all.locked,
+      points: all.points,
+      stream,
+    };
+    return { campaign, points, mined, locked, earned };
   });
