@@ -11,13 +11,9 @@ import { taskCommand } from "../../runtime/hints";
 import { withoutCredentials } from "../../runtime/secretUrl";
 import { examineMessage, type Inquiry } from "../../runtime/messages/examineMessage";
 import { findHome, viewsOf, type GatewayChain } from "../../runtime/messages/gatewayChain";
-import {
-  productNetworkOf,
-  reportOf,
-  type CommandWords,
-  type MessageReport,
-} from "../../runtime/messages/messageReport";
+import { reportOf, type MessageReport } from "../../runtime/messages/messageReport";
 import { shellWord } from "../../runtime/shellWord";
+import { productNetworkOf, type CommandWords } from "../../sdk/bridge/diagnosis/adviceFor";
 import { contractError } from "../explain";
 import { networkOf } from "../otherChain";
 import { parseMessageId, parsePeerUrls } from "../parseValues";
@@ -50,6 +46,7 @@ export function commandWordsOf(session: Session, { deployment, source, peerUrls 
     return named === undefined ? `"\${RPC_URL:?set it to an RPC URL of chain ${chainId}}"` : shellWord(named);
   };
   return {
+    task: taskCommand,
     network: (chainId) =>
       chainId === session.chainId ? here : `--network ${shellWord(nameOf(chainId) ?? productNetworkOf(chainId))}`,
     source: (chainId) => (chainId === session.chainId ? shellWord(session.network) : sourceOf(chainId)),

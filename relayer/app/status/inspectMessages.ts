@@ -4,20 +4,15 @@ import { isMessageId, messageId } from "../../../protocol/crosschain/message";
 import { cleanText } from "../../../protocol/input/text";
 import { LogHistory } from "../../../runtime/chain/logs/logHistory";
 import { describeError } from "../../../runtime/errors";
-import { programCommand } from "../../../runtime/hints";
+import { programCommand, taskCommand } from "../../../runtime/hints";
 import { withoutCredentials } from "../../../runtime/secretUrl";
 import { examineMessage } from "../../../runtime/messages/examineMessage";
 import type { GatewayChain } from "../../../runtime/messages/gatewayChain";
 import { sentBy, type Sending } from "../../../runtime/messages/messageLogs";
-import {
-  describeReport,
-  productNetworkOf,
-  reportLine,
-  reportOf,
-  type MessageReport,
-} from "../../../runtime/messages/messageReport";
+import { describeReport, reportLine, reportOf, type MessageReport } from "../../../runtime/messages/messageReport";
 import type { SignatureSources } from "../../../runtime/messages/readTransit";
 import { shellWord } from "../../../runtime/shellWord";
+import { productNetworkOf } from "../../../sdk/bridge/diagnosis/adviceFor";
 import { HttpPeer } from "../../cassini/attestor/httpPeer";
 import { chainOf, type RelayerConfig } from "../../config/config";
 import { peerRequest } from "../../role/peerRequest";
@@ -155,6 +150,7 @@ async function inspectMessage(inspector: Inspector, { lane, seq, sending }: Want
     });
     if (typeof examination === "string") return known;
     const diagnosis = reportOf(examination, {
+      task: taskCommand,
       network: (chainId) => `--network ${productNetworkOf(chainId)}`,
       source: productNetworkOf,
       peerSetting: "peers.static",

@@ -405,6 +405,8 @@ describe("Web app: explorer", () => {
     await page.goto(`/explorer/messages/${id}`);
     await status("failed");
     await see(page, "not a contract that accepts messages");
+    await page.locator("summary", { hasText: "Next command" }).click();
+    await see(page, `qcp:retry --network custom --source localhost --id ${id}`);
     // Code that returns the selector, as a recipient must.
     await remote.node.rpc("hardhat_setCode", [
       RECIPIENT,

@@ -2,7 +2,7 @@ import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, concat, dataLength, toBeHex } from "ethers";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import type { Diagnosis } from "../../../protocol/api/indexerApi";
+import type { Diagnosis, WholeMessage } from "../../../protocol/api/indexerApi";
 import type { Cause, NextStep } from "../../../protocol/api/messageDiagnosis";
 import { encodeMessage, interoperableAddress } from "../../../protocol/crosschain/message";
 import { inspectMessages, type InspectedMessage } from "../../../relayer/app/status/inspectMessages";
@@ -15,6 +15,7 @@ import { mined } from "../../../sdk/chain/mined";
 import type { MessageStatus, TransactionStatus } from "../../../tasks/qcp/status";
 import type { BurstSenderMock } from "../../../typechain-types";
 import { explainDiagnosis } from "../../../web/src/features/explorer/explainDiagnosis";
+import { nextCommand } from "../../../web/src/features/explorer/nextCommand";
 import { ATTRIBUTE, PAYLOAD, deploy } from "../../support/contracts/crosschain";
 import { listenForRpc } from "../../support/endpoints/loopback";
 import { attesters, parts } from "../../support/scenes/deployment";
@@ -33,6 +34,9 @@ function answering(data: string, opcode: string): string {
   // CODECOPY(0, 12, length) and the opcode, with (0, length), take the 12 bytes before the data.
   return concat(["0x61", length, "0x600c5f3961", length, "0x5f", opcode, data]);
 }
+
+const taskIn = (command: string | undefined): string | undefined =>
+  command?.slice(taskCommand("").length).split(" ")[0];
 
 describe("Diagnosis of a cross-chain message, in every interface", () => {
   let scene: DiagnosisScene;
@@ -62,7 +66,9 @@ describe("Diagnosis of a cross-chain message, in every interface", () => {
       expect(await errorMessageOf(run(scene.file, "qcp:retry", { id, ...bothChains() }))).to.contain(sentence);
     }
     const explorer = explainDiagnosis(indexed, diagnosis.status === "failed", String);
-    return { ...diagnosis, lines: task.lines, inspected: inspection.lines, indexed, explorer };
+    const explorerCommand = nextCommand(await scene.indexer.get<WholeMessage>(`/messages/${id}`), indexed, {});
+    expect(taskIn(explorerCommand)).to.equal(taskIn(diagnosis.next.command));
+    return { ...diagnosis, lines: task.lines, inspected: inspection.lines, indexed, explorer, explorerCommand };
   }
 
   /** Runs a printed command, which must be a task without quoted words. */
@@ -146,6 +152,26 @@ describe("Diagnosis of a cross-chain message, in every interface", () => {
     expect((await expectEverywhere(id, { code: "RETRIED" }, "none")).status).to.equal("retried");
     expect((await status({ id, source: undefined })).status).to.match(/^retried/);
     expect(await scene.indexer.get(`/messages/${id}`)).to.include({ status: "retried" });
+  });
+
+  it("ends in the explorer with a command that retries the message, once it names the right networks", async () => {
+    const { id } = await scene.send({ payload: PAYLOAD.accept, gasLimit: 60_000n });
+    await scene.deliver();
+    const { explorerCommand = "" } = await expectEverywhere(id, { code: "OUT_OF_GAS" }, "retry");
+    const networks = `--network hardhat --source ${scene.node.url}`;
+    await paste(explorerCommand.replace("--network localhost --source custom", networks));
+    expect(await scene.receiver.executions(id)).to.equal(1n);
+  });
+
+  it("builds no command in the explorer from an indexer's text", async () => {
+    const message = await scene.indexer.get<WholeMessage>(`/messages/${idOf("gas")}`);
+    const diagnosis = await scene.indexer.get<Diagnosis>(`/messages/${message.id}/diagnosis`);
+    const text = `${ZeroHash} --yes`;
+    expect(nextCommand(message, diagnosis, {})).to.contain(message.sent.transaction);
+    expect(nextCommand({ ...message, sent: { ...message.sent, transaction: text } }, diagnosis, {})).to.equal(
+      undefined,
+    );
+    expect(nextCommand(message, { ...diagnosis, next: { action: "diagnose", id: text } }, {})).to.equal(undefined);
   });
 
   it("tells a recipient without code from one that returns the wrong value", async () => {
@@ -356,7 +382,7 @@ describe("Diagnosis of a cross-chain message, in every interface", () => {
     const facts = { lane, message, obstacle, received: 0n, isPaused: false, attemptTime: 6n, simulator: undefined };
     const diagnosis = await diagnoseMessage({ ...facts, status: "pending" });
     expect(diagnosis.cause).to.deep.equal({ code: "EPOCH_OVER", chainId: Number(TARGET), since: 5 });
-    const words = { network: String, source: String, diagnose: String, peerSetting: "" };
+    const words = { task: String, network: String, source: String, diagnose: String, peerSetting: "" };
     const commandIf = (homeChainId: bigint) =>
       reportOf({ lane, id, diagnosis, homeChainId, silentPeers: [] }, words).next.command;
     expect(commandIf(TARGET)).to.contain("qcp:rotate");

@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Diagnosis, WholeMessage } from "../../../../../protocol/api/indexerApi";
 import { Lazy } from "../../../ui/Lazy";
+import { readyNetwork } from "../../../chain/networkState";
 import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
 import { explainDiagnosis } from "../explainDiagnosis";
 import { amountOf, nativeTokenOn } from "../format";
@@ -9,6 +10,7 @@ import { itemsText } from "../itemsText";
 import { itemTransferOf } from "../itemTransfer";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
+import { nextCommand } from "../nextCommand";
 import { STATUS_LABELS } from "./MessagesPage";
 import { Address, At, Status, Details, NotKnown, Read, Staleness, type WithId } from "../parts";
 import { Section, Title } from "../../../ui/parts";
@@ -266,7 +268,22 @@ function Waiting({ message, diagnosis }: MessageProps) {
           ))}
         </div>
         {remedy && <Lazy key={remedy} load={help} props={{ remedy, message }} />}
+        <NextCommand message={message} diagnosis={current} />
       </Section>
     </div>
+  );
+}
+
+/** It is folded and always present, so that a new diagnosis moves nothing on the page. */
+function NextCommand({ message, diagnosis }: MessageProps) {
+  const home = readyNetwork()?.chainId;
+  const homeChainId = home === undefined ? undefined : BigInt(home);
+  const refund = message.transfer === undefined ? itemTransferOf(message) && "items" : "tokens";
+  const command = diagnosis && nextCommand(message, diagnosis, { refund, homeChainId });
+  return (
+    <details class="formula">
+      <summary>{t("Next command")}</summary>
+      <p>{command === undefined ? t("There is no command to run now.") : <code>{command}</code>}</p>
+    </details>
   );
 }
