@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { causeSchema, failureSchema, nextStepSchema, waitingReason } from "./messageDiagnosis";
 
 /*
  * Response schemas of the indexer's API. The server generates its API description from these schemas. The web app
@@ -15,7 +14,7 @@ export const amount = z
   .describe("A whole number in decimal digits.");
 export const time = z.number().describe("Unix seconds.");
 export const count = z.number();
-const chainId = z.number().describe("Chain id; 0 is layer 2.");
+export const chainId = z.number().describe("Chain id; 0 is layer 2.");
 const values = z.record(z.string(), z.unknown());
 
 export const place = z.object({ block: count, time, transaction: hash });
@@ -71,7 +70,7 @@ export type IndexedMessage = z.infer<typeof messageSchema>;
 export const wholeMessageSchema = messageSchema.extend({ payload: hex });
 export type WholeMessage = z.infer<typeof wholeMessageSchema>;
 
-const signedHeader = z.object({
+export const signedHeader = z.object({
   header: z.object({
     source: amount,
     sourceBlock: amount,
@@ -85,27 +84,6 @@ const signedHeader = z.object({
   signatures: z.array(z.object({ signer: address, signature: hex })),
 });
 export type SignedHeader = z.infer<typeof signedHeader>;
-
-export const diagnosisSchema = z.object({
-  waiting: z
-    .object({
-      leg: z.enum(["message", "result"]),
-      reason: waitingReason,
-      chainId,
-      since: time.optional(),
-    })
-    .optional(),
-  isExpired: z.boolean().describe("True if the deadline has passed on the target before the message executed."),
-  revert: z
-    .string()
-    .optional()
-    .describe("Why the recipient currently reverts on this message, according to a simulation."),
-  signed: signedHeader.optional(),
-  cause: causeSchema.optional().describe("Why the message is in its state. Older indexers do not report it."),
-  failure: failureSchema.optional().describe("Why the message would fail now."),
-  next: nextStepSchema.optional(),
-});
-export type Diagnosis = z.infer<typeof diagnosisSchema>;
 
 export const deliveryCallSchema = z.object({
   chainId,

@@ -24,6 +24,7 @@ import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
+import type { Diagnosis } from "../../../protocol/api/indexedDiagnosis";
 
 const BOB = `0x${"b0".repeat(20)}`;
 type Events = api.Page<api.IndexedEvent>;
@@ -38,7 +39,7 @@ describe("Indexer: end to end", () => {
     stops.unshift(await starting);
     return starting;
   }
-  const diagnosis = (id: string) => indexer.get<api.Diagnosis>(`/messages/${id}/diagnosis`);
+  const diagnosis = (id: string) => indexer.get<Diagnosis>(`/messages/${id}/diagnosis`);
   const reason = async (id: string) => (await diagnosis(id)).waiting?.reason;
   const supply = async (part: Partial<api.Supply>, of = indexer) =>
     of.until<api.Supply[]>(

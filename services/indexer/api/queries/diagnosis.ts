@@ -1,12 +1,7 @@
 import { ZeroAddress, ZeroHash } from "ethers";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
-import type {
-  DeliveryCall,
-  Diagnosis,
-  IndexedMessage,
-  SignedHeader,
-  WholeMessage,
-} from "../../../../protocol/api/indexerApi";
+import type { Diagnosis } from "../../../../protocol/api/indexedDiagnosis";
+import type { DeliveryCall, IndexedMessage, SignedHeader, WholeMessage } from "../../../../protocol/api/indexerApi";
 import { headerOf, packMessage, recordOf } from "../../../../protocol/api/indexedMessage";
 import type { Failure, Obstacle } from "../../../../protocol/api/messageDiagnosis";
 import { decodeMessage } from "../../../../protocol/crosschain/message";

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { diagnosisSchema } from "../../../../protocol/api/indexedDiagnosis";
 import * as api from "../../../../protocol/api/indexerApi";
 import { deliveryCall, diagnose } from "../queries/diagnosis";
 import { evidenceOf } from "../queries/evidence";
@@ -61,7 +62,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     summary: "Explain why a message is pending or failing, and list its signatures",
     cost: "remote",
     input: { id: hash },
-    output: api.diagnosisSchema,
+    output: diagnosisSchema,
     handler: async (indexer, { id }, signal) => diagnose(indexer, await messageOf(indexer, id), signal),
   }),
   route({

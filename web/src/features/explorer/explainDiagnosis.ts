@@ -1,4 +1,4 @@
-import type { Diagnosis } from "../../../../protocol/api/indexerApi";
+import type { Diagnosis } from "../../../../protocol/api/indexedDiagnosis";
 import type { Cause, Failure, NextStep } from "../../../../protocol/api/messageDiagnosis";
 import { t } from "../../ui/language";
 import { momentText } from "../../ui/text";

@@ -1,4 +1,5 @@
-import type { Diagnosis, IndexedMessage } from "../../../../protocol/api/indexerApi";
+import type { Diagnosis } from "../../../../protocol/api/indexedDiagnosis";
+import type { IndexedMessage } from "../../../../protocol/api/indexerApi";
 import { adviceFor, productNetworkOf, type Subject } from "../../../../sdk/bridge/diagnosis/adviceFor";
 
 /** A visitor may not have the package, and `npx cos-gamenet` would then look for that name on the public registry. */

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Diagnosis, WholeMessage } from "../../../../../protocol/api/indexerApi";
+import type { Diagnosis } from "../../../../../protocol/api/indexedDiagnosis";
+import type { WholeMessage } from "../../../../../protocol/api/indexerApi";
 import { Lazy } from "../../../ui/Lazy";
 import { readyNetwork } from "../../../chain/networkState";
 import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
