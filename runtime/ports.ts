@@ -46,7 +46,7 @@ export interface ChainReader {
   readonly chainId: bigint;
   /**
    * Returns the latest finalized block, verified by validator votes on BSC and by a quorum of RPC endpoints elsewhere.
-   * While the process's contracts emit no logs, the same block may be returned for up to ten seconds.
+   * While no watched fact changes, the same block may be returned for up to 24 seconds.
    */
   finalized(signal: AbortSignal): Promise<VerifiedBlock>;
   /** A block at or below the finalized one, with the same certainty. */
@@ -75,8 +75,8 @@ export interface ChainReader {
    */
   call(to: string, data: string, signal: AbortSignal, gasLimit?: bigint): Promise<string>;
   /**
-   * Like `call`, but for loops that poll for a change. The result is cached until the process's contracts emit logs,
-   * for at most 30 seconds, so it may not reflect the caller's own latest transaction.
+   * Like `call`, but for loops that poll for a change. The result is cached until its fact is seen to change, so it may
+   * not reflect the caller's own latest transaction.
    */
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string>;
   /**
@@ -87,6 +87,51 @@ export interface ChainReader {
     transaction: Pick<TransactionCall, "to" | "data" | "value"> & { readonly from: string },
     signal: AbortSignal,
   ): Promise<bigint>;
+}
+
+/** The parts of a chain's state for whose changes loops wait. */
+export type Fact =
+  /** What validators sign for a gateway's lanes: its messages, its results and its epoch. */
+  | "lane headers"
+  /** The progress, limits and pauses of a gateway's lanes. */
+  | "lanes"
+  | "epoch"
+  | "validators"
+  | "liveness"
+  | "rollup"
+  | "channels"
+  /** Everything that the indexer stores. */
+  | "index";
+
+export interface FinalWait {
+  readonly facts: readonly Fact[];
+  /** The last block that the caller has processed. */
+  readonly after: bigint;
+  /** The caller processes only blocks whose number is a multiple of this. Default: 1. */
+  readonly interval?: bigint;
+  readonly timeoutMs: number;
+}
+
+export interface ViewWait {
+  readonly facts: readonly Fact[];
+  /** The monotonic time at which the caller began to read the views. */
+  readonly since: number;
+}
+
+/**
+ * Lets loops wait until something that they depend on has changed. A wait may also end without a change, and it ends at
+ * once if the reader watches nothing or the chain is unavailable, so a loop must also pause between its steps.
+ */
+export interface FactReader {
+  /** Resolves when `finalized` returns a block that may show a change of one of the facts, or after the timeout. */
+  untilFinal(wait: FinalWait, signal: AbortSignal): Promise<void>;
+  /**
+   * Resolves when `cachedCall` may return a new result for one of the facts. It also resolves at least every 24 seconds,
+   * after a read of the finalized block, so that the caller can check what has become due by the chain's time.
+   */
+  untilStale(wait: ViewWait, signal: AbortSignal): Promise<void>;
+  /** Passes on a peer's claim that a final block shows a change. It is not trusted, and may be ignored. */
+  hint(fact: Fact, block: bigint): void;
 }
 
 /** Current epoch of a gateway, read from its storage. */

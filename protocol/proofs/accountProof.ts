@@ -9,6 +9,7 @@ export interface ProvenAccount {
   /** In wei. */
   readonly balance: bigint;
   readonly codeHash: string;
+  readonly storageRoot: string;
   /** Values of the requested slots in order; 0 if absent. */
   readonly values: readonly bigint[];
 }
@@ -24,14 +25,18 @@ export function proveAccount(
   nodes: { readonly account: readonly string[]; readonly storage: readonly string[] },
 ): ProvenAccount {
   const state = proveTrieValue(stateRoot, keccak256(account), nodes.account);
-  if (state === undefined) return { nonce: 0n, balance: 0n, codeHash: EMPTY_CODE_HASH, values: slots.map(() => 0n) };
+  if (state === undefined) {
+    // The root of an empty trie is the hash of the empty string's encoding.
+    const storageRoot = keccak256("0x80");
+    return { nonce: 0n, balance: 0n, codeHash: EMPTY_CODE_HASH, storageRoot, values: slots.map(() => 0n) };
+  }
 
   const [nonce, balance, storageRoot, codeHash] = accountItems(state);
   const values = slots.map((slot) => {
     const value = proveTrieValue(storageRoot, keccak256(slot), nodes.storage);
     return value === undefined ? 0n : storageValue(value);
   });
-  return { nonce: integer(nonce), balance: integer(balance), codeHash, values };
+  return { nonce: integer(nonce), balance: integer(balance), codeHash, storageRoot, values };
 }
 
 /** Decodes an RLP-encoded account into its nonce, balance, storage root and code hash. */

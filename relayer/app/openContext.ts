@@ -65,10 +65,11 @@ export async function openContext(
   markSigners(checkedSigners, log);
   metrics.watchProcess();
   for (const [role, on] of Object.entries(config.roles)) metrics.role.set({ role }, on ? 1 : 0);
+  const peers = new PeerList(config);
   const readers = new Map(
     config.chains.map((chain) => [
       chain.chainId,
-      readerOf(config, chain, { store, log, metrics }, screens.get(chain.chainId)),
+      readerOf(config, chain, { store, log, metrics, peers }, screens.get(chain.chainId)),
     ]),
   );
   return {
@@ -80,7 +81,7 @@ export async function openContext(
     signers,
     senderKey,
     signerMonitor,
-    peers: new PeerList(config),
+    peers,
     readers,
     txManagers:
       senderKey === undefined
@@ -134,7 +135,7 @@ function requireTrustedBlocks({ roles, chains }: RelayerConfig): void {
 function readerOf(
   config: RelayerConfig,
   chain: ChainConfig,
-  { store, log, metrics }: Pick<Context, "store" | "log" | "metrics">,
+  { store, log, metrics, peers }: Pick<Context, "store" | "log" | "metrics" | "peers">,
   screen: EndpointScreen | undefined,
 ): Reader {
   return new EndpointQuorum({
@@ -150,7 +151,7 @@ function readerOf(
       memory: store.followedEpochs.memoryOf(chain.chainId),
       clock: systemClock,
     },
-    polling: pollingOf(config, chain, systemClock),
+    polling: pollingOf(config, chain, { peers, clock: systemClock }),
     logRange: chain.logRange,
     timeoutMs: chain.requestTimeoutMs,
     observe: endpointObserver(chain, { log, metrics }),

@@ -1,11 +1,15 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import { linkAbort } from "../../runtime/async/abort";
 import { repeat } from "../../runtime/async/loop";
+import { Notifier, type Listener } from "../../runtime/async/notifier";
 import type {
   AttestationPeer,
   AttestationSigner,
   ChainReader,
   Clock,
   EpochReader,
+  Fact,
+  FactReader,
   TxManager,
 } from "../../runtime/ports";
 import type { Store } from "../store/store";
@@ -20,7 +24,7 @@ import { SignerSets } from "./signerSets";
  * is the only component that assigns nonces.
  */
 export interface CassiniChain {
-  readonly reader: ChainReader & EpochReader;
+  readonly reader: ChainReader & EpochReader & FactReader;
   /** The chain's transaction manager. Absent if sending transactions is disabled. */
   readonly txManager?: TxManager;
   /** Last block before the gateway's deployment, or any earlier one. */
@@ -62,7 +66,7 @@ export interface CassiniOptions {
    * transaction takes to be mined.
    */
   readonly rotationStaggerMs: number;
-  /** Poll interval for epochs and the list of peers. */
+  /** The minimum time between two steps of a loop for epochs, and the poll interval for the list of peers. */
   readonly rotationMs: number;
 }
 
@@ -76,10 +80,29 @@ const DEFAULT_OPTIONS: CassiniOptions = {
   rotationMs: 2_000,
 };
 
+/** What a loop waits for between two steps. */
+export interface Awaited {
+  /** The facts whose views the step has read, by chain. */
+  readonly facts: readonly (readonly [CassiniChain, readonly Fact[]])[];
+  /** The monotonic time at which the step began. */
+  readonly since: number;
+  /** The time in which a change of the facts does not end the wait. */
+  readonly pauseMs: number;
+  /** The time after which the step must be repeated in any case. */
+  readonly dueMs: number;
+  /** Announces changes within this process. */
+  readonly listener?: Listener | undefined;
+}
+
+/** The longest wait between two steps of a loop. */
+export const MAX_WAIT_MS = 60_000;
+
 /** The state and dependencies that all loops of the relayer's messaging module (Cassini) share. */
 export class CassiniRun {
   readonly options: CassiniOptions;
   readonly sets: SignerSets;
+  /** Notified when this or another process has stored a signature or a lane header. */
+  readonly attested = new Notifier();
   private readonly logs: ReadonlyMap<bigint, SharedLogs>;
 
   constructor(
@@ -116,6 +139,25 @@ export class CassiniRun {
    */
   logsOf(chainId: bigint): SharedLogs {
     return this.logs.get(chainId) as SharedLogs;
+  }
+
+  /** Waits until the first of the awaited things has happened. */
+  async wait({ facts, since, pauseMs, dueMs, listener }: Awaited, until: AbortSignal): Promise<void> {
+    const { clock } = this.deps;
+    const { controller, unlink } = linkAbort(until);
+    const { signal } = controller;
+    const changes = facts.map(async ([{ reader }, names]) => {
+      await clock.sleep(pauseMs, signal);
+      await reader.untilStale({ facts: names, since }, signal);
+    });
+    const due = clock.sleep(Math.min(dueMs, MAX_WAIT_MS), signal);
+    const announced = listener === undefined ? [] : [listener.wait(MAX_WAIT_MS, signal)];
+    try {
+      await Promise.race([...changes, due, ...announced]);
+    } finally {
+      unlink();
+      controller.abort(this);
+    }
   }
 
   /** Repeats `step` until the run ends, or `until` aborts. */

@@ -3,7 +3,7 @@ import type { Target } from "../../protocol/crosschain/header";
 import type { AttestationSigner, TxManager } from "../../runtime/ports";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { AuthorityEpochs, type Authority } from "./epochs/authorityEpochs";
-import type { CassiniChain, CassiniRun } from "./cassiniRun";
+import type { Awaited, CassiniChain, CassiniRun } from "./cassiniRun";
 import type { Part } from "./cassiniEvents";
 import type { Participant } from "./deliverer/deliveryPlan";
 import { EpochPublisher } from "./epochs/epochPublisher";
@@ -53,9 +53,10 @@ export class EpochLoops {
       operator: this.operator,
       ownKeys: this.run.ownKeys,
     });
-    await this.every("liveness", async (until) => {
-      await whileSending(txManager, "liveness", (term) => keeper.step(term), until);
-    });
+    const awaited = { facts: [[this.home, ["liveness", "epoch"]]], listener: this.run.attested.listen() } as const;
+    await this.whenever("liveness", awaited, (until) =>
+      whileSending(txManager, "liveness", (term) => keeper.step(term), until),
+    );
   }
 
   private async publish(txManager: TxManager): Promise<void> {
@@ -66,24 +67,32 @@ export class EpochLoops {
       { ...this.authority, registry },
       { ...this.turns, reader: this.home.reader, txManager, operator: this.operator, resubmissionTimeoutMs },
     );
-    await this.every("epoch publisher", async (until) => {
-      await whileSending(txManager, "epoch publisher", (term) => publisher.step(term), until);
-    });
+    await this.whenever("epoch publisher", { facts: [[this.home, ["validators"]]] }, (until) =>
+      whileSending(txManager, "epoch publisher", (term) => publisher.step(term), until),
+    );
   }
 
   private sign(signer: AttestationSigner, gateways: readonly Target[]): Promise<void> {
     const { store, emit } = this.run.deps;
     const attestor = new RotationAttestor(gateways, { epochs: this.epochs, store, signer, emit });
-    return this.every("rotation attestor", (until) => attestor.step(until));
+    return this.whenever("rotation attestor", { facts: [[this.home, ["epoch"]]] }, async (until) => {
+      await attestor.step(until);
+      return this.epochs.isAwaitingFinality ? 0 : Infinity;
+    });
   }
 
   private async deliver(gateway: Target): Promise<void> {
     const { peers } = this.run.deps;
-    const { reader, txManager } = this.run.chain(gateway.chainId);
+    const chain = this.run.chain(gateway.chainId);
+    const { reader, txManager } = chain;
     if (txManager === undefined) return;
     const operator = this.run.operatorOr(txManager.address);
     const relay = new RotationRelay(gateway, { ...this.turns, epochs: this.epochs, reader, txManager, operator });
-    await this.every("rotation deliverer", (until) => relay.step(peers(), until));
+    const facts = [this.home, chain].map((each) => [each, ["epoch"]] as const);
+    await this.whenever("rotation deliverer", { facts }, async (until) => {
+      const isCurrent = await relay.step(peers(), until);
+      return isCurrent && !this.epochs.isAwaitingFinality ? Infinity : 0;
+    });
   }
 
   /** The addresses that determine this validator's turn to send transactions on the home chain. */
@@ -98,11 +107,23 @@ export class EpochLoops {
     return { sets, clock, emit, store, staggerMs: options.rotationStaggerMs };
   }
 
-  private every(part: Part, step: (until: AbortSignal) => Promise<void>): Promise<void> {
+  /**
+   * Repeats a step whenever something that it awaits has happened, with a pause after each.
+   * @param step Resolves to the number of milliseconds until it is due again, or to undefined in a standby, which polls
+   * for the sender's lease.
+   */
+  private whenever(
+    part: Part,
+    awaited: Pick<Awaited, "facts" | "listener">,
+    step: (until: AbortSignal) => Promise<number | undefined>,
+  ): Promise<void> {
     const { run } = this;
+    const { clock } = run.deps;
     return run.loop(part, async (until) => {
-      await step(until);
-      await run.deps.clock.sleep(run.options.rotationMs, until);
+      const since = clock.monotonic();
+      const dueMs = (await step(until)) ?? 0;
+      const pause = clock.sleep(run.options.rotationMs, until);
+      await Promise.all([pause, run.wait({ ...awaited, since, pauseMs: 0, dueMs }, until)]);
     });
   }
 }

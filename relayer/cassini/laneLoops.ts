@@ -1,14 +1,16 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { Notifier } from "../../runtime/async/notifier";
-import { untilNextPoll } from "../../runtime/async/polls";
 import type { AttestationPeer, AttestationSigner, TxManager } from "../../runtime/ports";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { Attestor } from "./attestor/attestor";
-import type { CassiniChain, CassiniRun } from "./cassiniRun";
+import { MAX_WAIT_MS, type CassiniChain, type CassiniRun } from "./cassiniRun";
 import { Collector } from "./attestor/collector";
 import { Deliverer } from "./deliverer/deliverer";
 import { DEFAULT_LIMITS } from "./deliverer/deliveryPlan";
 import { Watcher } from "./watcher/watcher";
+
+/** The watcher of an idle lane advances this often, so that the search for its next logs fits in one request. */
+const IDLE_STEP_MS = 300_000;
 
 /**
  * Runs the background loops of one lane, which watch the source chain, sign lane headers, collect peers' signatures and
@@ -18,7 +20,6 @@ export class LaneLoops {
   private readonly source: CassiniChain;
   private readonly target: CassiniChain;
   private readonly watched = new Notifier();
-  private readonly deliverable = new Notifier();
 
   constructor(
     private readonly lane: LaneEnds,
@@ -54,9 +55,11 @@ export class LaneLoops {
     const step = async (until: AbortSignal): Promise<void> => {
       if (await watcher.step(until)) {
         this.watched.notify();
-        this.deliverable.notify();
+        // Signatures that arrived before their header become usable now.
+        run.attested.notify();
       }
-      await clock.sleep(untilNextPoll(clock, source.pollMs), until);
+      const wait = { facts: ["lane headers"], ...watcher.progress, timeoutMs: IDLE_STEP_MS } as const;
+      await Promise.all([clock.sleep(source.pollMs, until), source.reader.untilFinal(wait, until)]);
     };
     return run.loop("watcher", step, { lane });
   }
@@ -77,8 +80,7 @@ export class LaneLoops {
     });
     const listener = this.watched.listen();
     const step = async (until: AbortSignal): Promise<void> => {
-      if (await attestor.step(until)) this.deliverable.notify();
-      else await listener.wait(run.options.rotationMs, until);
+      if (!(await attestor.step(until))) await listener.wait(MAX_WAIT_MS, until);
     };
     return run.loop("attestor", step, { lane });
   }
@@ -105,7 +107,7 @@ export class LaneLoops {
   }
 
   private collectFrom(peer: AttestationPeer, until: AbortSignal): Promise<void> {
-    const { lane, run, target } = this;
+    const { lane, run, source, target } = this;
     const { store, emit, clock } = run.deps;
     const collector = new Collector(lane, peer, {
       store,
@@ -113,7 +115,7 @@ export class LaneLoops {
       emit,
       clock,
       target: target.reader,
-      onCollected: () => this.deliverable.notify(),
+      onCollected: (sourceBlock) => source.reader.hint("lane headers", sourceBlock),
     });
     return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.publicUrl }, until);
   }
@@ -131,15 +133,15 @@ export class LaneLoops {
       operator: run.operatorOr(txManager.address),
       options: { ...run.options, limits: target.limits ?? DEFAULT_LIMITS, payout: source.payout },
     });
-    const listener = this.deliverable.listen();
+    const listener = run.attested.listen();
     const step = async (until: AbortSignal): Promise<void> => {
-      const due = await whileSending(
-        txManager,
-        `deliverer from chain ${lane.sourceChainId}`,
-        (term) => deliverer.step(term),
-        until,
-      );
-      if (due !== 0) await listener.wait(Math.min(due ?? target.pollMs, target.pollMs), until);
+      const since = clock.monotonic();
+      const held = async (term: AbortSignal): Promise<number> => (await deliverer.step(term)) ?? Infinity;
+      const name = `deliverer from chain ${lane.sourceChainId}`;
+      // A standby polls for the sender's lease.
+      const dueMs = (await whileSending(txManager, name, held, until)) ?? target.pollMs;
+      const facts = [[target, ["lanes", "epoch"]]] as const;
+      if (dueMs !== 0) await run.wait({ facts, since, pauseMs: target.pollMs, dueMs, listener }, until);
     };
     return run.loop("deliverer", step, { lane });
   }

@@ -10,5 +10,6 @@ export async function runCassini(deps: CassiniDeps, signal: AbortSignal): Promis
     ...lanes.map((lane) => new LaneLoops(lane, run)),
     ...(authority === undefined ? [] : [new EpochLoops(authority, run)]),
   ];
-  await Promise.all(loops.map((each) => each.ended()));
+  const forget = deps.store.onAttested(() => run.attested.notify());
+  await Promise.all(loops.map((each) => each.ended())).finally(forget);
 }

@@ -33,7 +33,9 @@ export class SignerSets {
     if (known !== undefined && known.until > this.clock.monotonic()) return known.signers;
     const reader = this.readers.get(gateway.chainId);
     if (reader === undefined) return [];
-    const data = await reader.call(gateway.gateway, GATEWAY.encodeFunctionData("signersOf", [epoch]), signal);
+    // A set that is new or was wrong needs a fresh call. Any other is only checked again.
+    const method = known === undefined ? "call" : "cachedCall";
+    const data = await reader[method](gateway.gateway, GATEWAY.encodeFunctionData("signersOf", [epoch]), signal);
     const signers = [...decodeCallResult(GATEWAY, "signersOf", data)];
     if (signers.length > 0) this.known.set(key, { signers, until: this.clock.monotonic() + BELIEVED_MS });
     return signers;

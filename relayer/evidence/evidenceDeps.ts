@@ -2,10 +2,11 @@ import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { Target } from "../../protocol/crosschain/header";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
-import type { BodyReader, ChainReader, Clock, StateReader } from "../../runtime/ports";
+import type { BodyReader, ChainReader, Clock, FactReader, StateReader } from "../../runtime/ports";
 import type { Store } from "../store/store";
 
 export type EvidenceReader = Pick<ChainReader, "finalized" | "logs" | "call" | "cachedCall" | "estimateGas"> &
+  Pick<FactReader, "untilFinal"> &
   StateReader &
   BodyReader;
 

@@ -24,17 +24,20 @@ export interface EvidenceLoop {
   readonly part: "evidence scanner" | "evidence examiner" | "evidence reporter";
   readonly pollMs: number;
   readonly step: (signal: AbortSignal) => Promise<void>;
+  /** Waits for more work after the poll interval has passed. */
+  readonly untilChanged?: (signal: AbortSignal) => Promise<void>;
 }
 
 /** Starts the detection of validators' misbehavior, and the submission of proofs if it is enabled. */
 export function startEvidence(context: Context): Role {
   const { clock } = context;
   const loops = evidenceLoops(context);
-  const run = ({ part, pollMs, step }: EvidenceLoop, signal: AbortSignal): Promise<void> => {
+  const run = ({ part, pollMs, step, untilChanged }: EvidenceLoop, signal: AbortSignal): Promise<void> => {
     const onError = (error: unknown): void => observeFailure(context, part, { kind: "failed", part, error });
     const poll = async (until: AbortSignal): Promise<void> => {
       await step(until);
       await clock.sleep(pollMs, until);
+      await untilChanged?.(until);
     };
     return repeat(poll, { clock, backoffMs: pollMs, maxBackoffMs: PEER_POLL_MS, onError }, signal);
   };
@@ -57,7 +60,10 @@ export function evidenceLoops(context: EvidenceContext): readonly EvidenceLoop[]
   const { home } = deps;
   const loops: EvidenceLoop[] = [
     ...deps.lanes.map((lane) => scan(new StoreScanner(lane, intake, deps))),
-    ...deps.chains.map((chain) => scan(new ChainScanner(chain, intake, deps))),
+    ...deps.chains.map((chain): EvidenceLoop => {
+      const scanner = new ChainScanner(chain, intake, deps);
+      return { ...scan(scanner), untilChanged: (signal) => scanner.untilChanged(signal) };
+    }),
     ...(home === undefined ? [] : [scan(new PeerScanner(home, peers.madeBy(peerAt), intake, deps), PEER_POLL_MS)]),
     { part: "evidence examiner", pollMs: POLL_MS, step: (signal) => examiner.step(signal) },
   ];

@@ -1,4 +1,5 @@
 import { repeat } from "../../runtime/async/loop";
+import { Notifier } from "../../runtime/async/notifier";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { RelayerError, type RelayerErrorCode } from "../../runtime/errors";
 import type {
@@ -6,6 +7,7 @@ import type {
   BodyReader,
   ChainReader,
   Clock,
+  FactReader,
   StateReader,
   TxManager,
   VerifiedBlock,
@@ -30,6 +32,14 @@ import { keepPruning, type PruningStep } from "../store/retention/keepPruning";
 
 /** Longest backoff after a failure. */
 const MAX_BACKOFF_MS = 10_000;
+/**
+ * The number of polls, and the longest time, for which a loop waits while the rollup does not change. The follower must
+ * reach each final block within 15 seconds, or its process counts as lagging.
+ */
+const IDLE_POLLS = 5;
+const MAX_IDLE_MS = 10_000;
+/** How many times per poll interval the peers are asked for signatures while the newest batch lacks a quorum. */
+const COLLECTIONS_PER_POLL = 4;
 /** Time without progress after which a step of the follower counts as hanging. */
 const PROGRESS_MS = 10_000;
 /** The minimum time between two searches for a snapshot by a node that cannot get the data of old batches. */
@@ -49,7 +59,7 @@ export interface RollupDeps extends StateSources {
   /** Gateway whose signer sets certify batches. */
   readonly gateway: string;
   readonly pollMs: number;
-  readonly reader: ChainReader & StateReader & BodyReader & BlobReader;
+  readonly reader: ChainReader & Pick<FactReader, "untilFinal"> & StateReader & BodyReader & BlobReader;
   readonly blobProver: BlobProver;
   /** Recovers transaction signers in another thread. If absent, they are recovered in the current thread. */
   readonly recovery?: SignatureRecovery;
@@ -66,6 +76,8 @@ export interface RollupDeps extends StateSources {
   readonly certifier?: { readonly signers: readonly CertifierKey[]; readonly txManager?: TxManager };
   readonly challenger?: { readonly txManager: TxManager; readonly payout: string; readonly freezes: boolean };
 }
+
+type Step = (signal: AbortSignal) => Promise<void>;
 
 /** A node and the roles that use it. */
 interface Running {
@@ -138,40 +150,61 @@ export class RollupRunner {
 
   /** Runs until `signal` aborts; resolves when every loop has ended. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, emit, pollMs } = this.deps;
+    const { clock, emit, pollMs, certifier, challenger } = this.deps;
     this.readers.endWith(signal);
-    const loop = (part: RollupPart, step: (until: AbortSignal) => Promise<void>): Promise<void> =>
-      repeat(
-        async (until) => {
-          await step(until);
-          await clock.sleep(pollMs, until);
-        },
-        {
-          clock,
-          maxBackoffMs: MAX_BACKOFF_MS,
-          onError: (error, retryInMs) => emit({ kind: "failed", part, error, retryInMs }),
-        },
-        signal,
-      );
-    const follow = async (until: AbortSignal): Promise<void> => {
-      try {
-        await this.steps.runExclusive(() => this.follow(until));
-        this.hasFailed = false;
-      } catch (error) {
-        this.hasFailed = true;
-        throw error;
-      }
+    const idleMs = Math.max(pollMs, Math.min(IDLE_POLLS * pollMs, MAX_IDLE_MS));
+    const followed = new Notifier();
+    const signed = new Notifier();
+    const loop = (part: RollupPart, step: Step): Promise<void> => {
+      const onError = (error: unknown, retryInMs: number): void => emit({ kind: "failed", part, error, retryInMs });
+      return repeat(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal);
     };
-    const { certifier, challenger } = this.deps;
-    await Promise.all([
-      loop("node", follow),
-      this.prune(signal),
-      ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.txManager, until))]),
-      ...(certifier === undefined ? [] : [loop("certifier", async (until) => this.running?.certifier?.step(until))]),
-      ...(certifier === undefined ? [] : [loop("certifier", (until) => this.collectAndSubmit(until))]),
-    ]);
+    /** Repeats a step after each notification, and otherwise after the time that `waitMs` returns. */
+    const after = (notifier: Notifier, part: RollupPart, step: Step, waitMs: () => number): Promise<void> => {
+      const listener = notifier.listen();
+      return loop(part, async (until) => {
+        await step(until);
+        await listener.wait(waitMs(), until);
+      });
+    };
+    const follow: Step = async (until) => {
+      await this.followOnce(until);
+      followed.notify();
+      const wait = { facts: ["rollup"], after: this.node?.at?.block.number ?? -1n, timeoutMs: idleMs } as const;
+      await Promise.all([clock.sleep(pollMs, until), this.deps.reader.untilFinal(wait, until)]);
+    };
+    const sign: Step = async (until) => {
+      await this.running?.certifier?.step(until);
+      signed.notify();
+    };
+    const loops = [loop("node", follow), this.prune(signal)];
+    if (challenger !== undefined) {
+      const challenge: Step = (until) => this.challenge(challenger.txManager, until);
+      loops.push(after(followed, "challenger", challenge, () => (this.node?.fraud === undefined ? idleMs : pollMs)));
+    }
+    if (certifier !== undefined) {
+      const collect: Step = (until) => this.collectAndSubmit(until);
+      const collectInMs = (): number => {
+        const { pending = [], lacksQuorum = false } = this.running?.certifier ?? {};
+        if (pending.length === 0) return idleMs;
+        return lacksQuorum ? pollMs / COLLECTIONS_PER_POLL : pollMs;
+      };
+      loops.push(after(followed, "certifier", sign, () => idleMs));
+      loops.push(after(signed, "certifier", collect, collectInMs));
+    }
+    await Promise.all(loops);
     // Save on shutdown, so that the next start does not have to re-execute the last minute of batches.
     await this.node?.replica.save(true).catch((error: unknown) => emit({ kind: "failed", part: "node", error }));
+  }
+
+  private async followOnce(signal: AbortSignal): Promise<void> {
+    try {
+      await this.steps.runExclusive(() => this.follow(signal));
+      this.hasFailed = false;
+    } catch (error) {
+      this.hasFailed = true;
+      throw error;
+    }
   }
 
   private async follow(signal: AbortSignal): Promise<void> {

@@ -9,6 +9,17 @@ export class PeerList {
 
   constructor(private readonly config: Required<PeerSettings>) {}
 
+  /**
+   * This relayer's place among all relayers that it knows, from 0 to below 1. They sort the same URLs, so their places
+   * are evenly spaced.
+   */
+  get turn(): number {
+    const { api, peers } = this.config;
+    const own = api.publicUrl ?? "";
+    const urls = [...new Set([own, ...peers.static, ...(this.registered ?? [])])].sort();
+    return urls.indexOf(own) / urls.length;
+  }
+
   /** Replaces the list of URLs obtained from the registry. */
   announce(peerUrls: readonly string[]): void {
     this.registered = peerUrls;

@@ -11,6 +11,7 @@ import type {
   ChainReader,
   Clock,
   EpochReader,
+  FactReader,
   StateReader,
 } from "../../runtime/ports";
 import type { Key } from "../../runtime/signers/openKey";
@@ -19,7 +20,7 @@ import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import type { Store } from "../store/store";
 
 /** Reads one chain at finalized blocks. */
-export type Reader = ChainReader & EpochReader & StateReader & BodyReader & BlobReader;
+export type Reader = ChainReader & EpochReader & FactReader & StateReader & BodyReader & BlobReader;
 
 /** Everything that the roles of one process share. */
 export interface Context {

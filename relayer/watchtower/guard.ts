@@ -63,8 +63,11 @@ export class ChannelGuard {
     },
   ) {}
 
-  /** Polls the channels that are due. Does not wait for the challenge responses that it sends. */
-  async step(signal: AbortSignal): Promise<void> {
+  /**
+   * Polls the channels that are due. Does not wait for the challenge responses that it sends.
+   * @returns The block that it has processed, or undefined if more channels may be due.
+   */
+  async step(signal: AbortSignal): Promise<bigint | undefined> {
     const { store, clock, emit } = this.deps;
     const { reader, chainId } = this.chain;
     const block = await reader.finalized(signal);
@@ -86,6 +89,7 @@ export class ChannelGuard {
       await Promise.all(some.map((channel) => this.poll(channel, block, signal)));
     }
     emit({ kind: "polled", chainId, watched: await store.channels.count(this.chain) });
+    return due.length === 0 ? number : undefined;
   }
 
   /**

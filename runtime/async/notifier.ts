@@ -1,3 +1,8 @@
+export interface Listener {
+  /** Resolves to true as soon as there has been a notification since the previous wait, or to false on timeout or abort. */
+  wait(milliseconds: number, signal: AbortSignal): Promise<boolean>;
+}
+
 /** Wakes waiting loops. A notification that arrives between two waits is not lost. */
 export class Notifier {
   private notifications = 0;
@@ -10,11 +15,7 @@ export class Notifier {
     for (const wake of waiting) wake();
   }
 
-  /**
-   * Creates a listener. Its `wait` resolves to true as soon as there has been a notification since the previous wait,
-   * or to false on timeout or abort.
-   */
-  listen(): { wait(milliseconds: number, signal: AbortSignal): Promise<boolean> } {
+  listen(): Listener {
     let seen = this.notifications;
     return {
       wait: async (milliseconds, signal) => {

@@ -10,7 +10,7 @@ import {
   readSignerSet,
   type ProvenLane,
 } from "../../protocol/crosschain/laneStorage";
-import { orAborted } from "../async/abort";
+import { orAborted, within } from "../async/abort";
 import { ContractRevert, RelayerError } from "../errors";
 import type {
   BlobReader,
@@ -18,12 +18,16 @@ import type {
   BodyReader,
   ChainReader,
   EpochReader,
+  Fact,
+  FactReader,
+  FinalWait,
   LogFilter,
   LogPage,
   ProvenEpoch,
   ServedBlob,
   StateReader,
   VerifiedBlock,
+  ViewWait,
 } from "../ports";
 import { AgreedBlocks, type Finality } from "./finality/agreedBlocks";
 import { Agreement, endpointsFailed } from "./endpoints/agreement";
@@ -31,7 +35,7 @@ import { BlockData } from "./blocks/blockData";
 import type { VerifiedHeader } from "./finality/verifyHeader";
 import { EndpointPool, countOperators, type Endpoint, type EndpointPoolOptions } from "./endpoints/endpointPool";
 import { notFinalYet, type FinalBlocks } from "./finality/finalBlocks";
-import { HeadReader, type PollingOptions } from "./finality/headReader";
+import { HeadReader, type HeadSource, type PollingOptions } from "./facts/headReader";
 import { LogReader, type LogQuery } from "./logs/logReader";
 import { median } from "./endpoints/median";
 import { ProvenCalls } from "./state/provenCalls";
@@ -69,12 +73,16 @@ const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVAL
 const ASKED_IN_A_ROW = 64;
 /** Maximum number of cached results of calls at finalized blocks. */
 const CACHED_RESPONSES = 256;
+/** Maximum size of a hint response in bytes. A larger response counts as a failed hint. */
+const HINT_BYTES = 256 * 1024;
+/** The signal of requests that are shared, and therefore continue when a caller aborts. */
+const unaborted = (): AbortSignal => new AbortController().signal;
 
 /**
  * Reads a chain through several RPC endpoints without trusting any single one. When BSC vote verification is enabled,
  * even a quorum of endpoints is not trusted, and every block, storage value and call is proven.
  */
-export class EndpointQuorum implements ChainReader, EpochReader, StateReader, BodyReader, BlobReader {
+export class EndpointQuorum implements ChainReader, EpochReader, FactReader, StateReader, BodyReader, BlobReader {
   readonly chainId: bigint;
   private readonly pool: EndpointPool;
   private readonly agreement: Agreement;
@@ -111,12 +119,24 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes);
     // A block that is final by votes is older than the tagged one.
     const tag = votes === undefined ? finality : undefined;
-    this.proofs = new StateProofs(chainId, this.pool, tag);
+    this.proofs = new StateProofs(chainId, this.pool, tag, (...proven) => this.heads?.noteRoot(...proven));
     this.calls = votes && new ProvenCalls(chainId, this.proofs);
     this.logReader = new LogReader(this.pool, options.logRange ?? 5_000, (number, signal) =>
       this.headerAt(number, signal),
     );
-    this.heads = polling && new HeadReader(this.final, this.pool, this.logReader, polling, votes !== undefined);
+    this.heads = polling && new HeadReader(this.headSource(votes !== undefined), polling);
+  }
+
+  private headSource(isVoted: boolean): HeadSource {
+    return {
+      isVoted,
+      newest: () => this.final.newest(unaborted()),
+      latestLogs: (address, from, turn) =>
+        within(2 * this.pool.hedgeMs, unaborted(), (limited) =>
+          this.logReader.latest({ address, topics: [] }, from, HINT_BYTES, limited, turn),
+        ),
+      storageRoot: async (contract, block) => (await this.proofs.account(contract, [], block, unaborted())).storageRoot,
+    };
   }
 
   async finalized(signal: AbortSignal): Promise<VerifiedBlock> {
@@ -132,6 +152,18 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   async isQuiet(signal: AbortSignal): Promise<boolean> {
     await this.heads?.newest(signal).catch(() => undefined);
     return this.heads?.isQuiet === true;
+  }
+
+  async untilFinal(wait: FinalWait, signal: AbortSignal): Promise<void> {
+    await this.heads?.untilFinal(wait, signal);
+  }
+
+  async untilStale(wait: ViewWait, signal: AbortSignal): Promise<void> {
+    await this.heads?.untilStale(wait, signal);
+  }
+
+  hint(fact: Fact, block: bigint): void {
+    this.heads?.hint(fact, block);
   }
 
   block(number: bigint, signal: AbortSignal): Promise<VerifiedBlock> {
@@ -204,8 +236,8 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     // Count cached calls too, so that `call` rotates endpoints just as often while the chain is quiet.
     const turn = this.nextTurn();
     if (this.heads === undefined) return this.callInTurn(to, data, turn, signal);
-    const ask = (round: number, own: AbortSignal): Promise<string> => this.callInTurn(to, data, round, own);
-    return orAborted(this.heads.cached(`${to.toLowerCase()} ${data}`, ask), signal);
+    const ask = (own: number): Promise<string> => this.callInTurn(to, data, own, unaborted());
+    return orAborted(this.heads.views.get(to, data, ask), signal);
   }
 
   private async callInTurn(to: string, data: string, turn: number, signal: AbortSignal, gas?: bigint): Promise<string> {
@@ -230,7 +262,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     const key = `${block.hash} ${to.toLowerCase()} ${data}`;
     let response = responses.get(key);
     if (response === undefined) {
-      const own = new AbortController().signal;
+      const own = unaborted();
       response =
         calls === undefined
           ? this.agreedAt("eth_call", [{ to, data }], `a call to ${to}`, block, own)

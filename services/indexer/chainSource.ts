@@ -5,7 +5,7 @@ import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../runtime/
 import { decodeCallResult } from "../../runtime/chain/callResult";
 import { EndpointPool, type EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
-import type { PollingOptions } from "../../runtime/chain/finality/headReader";
+import type { PollingOptions } from "../../runtime/chain/facts/headReader";
 import { LogReader } from "../../runtime/chain/logs/logReader";
 import type { IndexerChainConfig } from "./indexerConfig";
 
@@ -33,7 +33,8 @@ export class ChainSource {
   ) {
     const options = { ...config, chainId: BigInt(config.chainId), timeoutMs: config.requestTimeoutMs, screen };
     this.watched = Object.values(config.contracts).map(({ address }) => address);
-    this.reader = new EndpointQuorum({ ...options, polling: { ...polling, contracts: () => this.watched } });
+    const facts: PollingOptions["facts"] = () => [{ name: "index", addresses: this.watched, needsFinality: true }];
+    this.reader = new EndpointQuorum({ ...options, polling: { ...polling, facts } });
     this.pool = new EndpointPool(options);
     this.unverified = new LogReader(this.pool, config.logRange);
   }

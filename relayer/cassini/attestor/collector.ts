@@ -45,7 +45,8 @@ export class Collector {
       readonly emit: Emit;
       readonly clock: Clock;
       readonly target: ChainReader;
-      readonly onCollected: () => void;
+      /** Called with the newest source block of the signatures that a step has stored. */
+      readonly onCollected: (sourceBlock: bigint) => void;
     },
   ) {}
 
@@ -76,7 +77,7 @@ export class Collector {
     if (moved) this.after = newest;
     if (signatures > 0) {
       emit({ kind: "collected", lane: this.lane, peer: this.peer.publicUrl, signatures, newest });
-      this.deps.onCollected();
+      this.deps.onCollected(newest);
     }
     if (!moved) throw new Error("The peer's response contains none of the requested attestations.");
     if (signatures === 0) {
@@ -91,7 +92,7 @@ export class Collector {
    * are no longer needed.
    */
   private async settled(signal: AbortSignal): Promise<bigint> {
-    const { inSeq, ackSeq } = await readTarget(this.lane, this.deps.target, signal);
+    const { inSeq, ackSeq } = await readTarget(this.lane, this.deps.target, signal, "cachedCall");
     return (await this.deps.store.blocks.lastPassed(this.lane, inSeq, ackSeq)) ?? 0n;
   }
 

@@ -25,6 +25,8 @@ export interface Authority extends Target {
 
 /** Reads the epochs of the authority gateway and provides them as signer set rotations for the other gateways. */
 export class AuthorityEpochs {
+  /** True if the latest call of `current` found an epoch that is not final yet. */
+  isAwaitingFinality = false;
   private proven: ProvenEpoch | undefined;
 
   constructor(
@@ -41,10 +43,11 @@ export class AuthorityEpochs {
   async current(signal: AbortSignal): Promise<ProvenEpoch> {
     const { gateway } = this.authority;
     const epoch = await calledEpoch(this.reader, this.authority, signal);
-    if (this.proven?.epoch === epoch) return this.proven;
-    const rotation = await this.reader.currentEpoch(gateway, await this.reader.finalized(signal), signal);
-    this.proven = rotation;
-    return rotation;
+    if (this.proven?.epoch !== epoch) {
+      this.proven = await this.reader.currentEpoch(gateway, await this.reader.finalized(signal), signal);
+    }
+    this.isAwaitingFinality = this.proven.epoch !== epoch;
+    return this.proven;
   }
 
   /**

@@ -10,6 +10,7 @@ import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
 import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
+import { msUntil } from "../chainTime";
 import type { SignerSets } from "../signerSets";
 
 /** The seed of the pseudorandom order in which validators take turns to publish an epoch. */
@@ -47,14 +48,18 @@ export class EpochPublisher {
     },
   ) {}
 
-  async step(signal: AbortSignal): Promise<void> {
-    const { clock, staggerMs, resubmissionTimeoutMs } = this.deps;
+  /** @returns The number of milliseconds until the next step is due, unless the registry changes first. */
+  async step(signal: AbortSignal): Promise<number> {
     const latest = await this.view("latestEpoch", signal);
-    const open = latest !== 0n && (await this.isOpen(signal));
-    if (!open) {
-      this.since = undefined;
-      return;
-    }
+    const from = await this.view("publishableFrom", signal);
+    const dueMs = latest === 0n ? Infinity : await msUntil(from, this.deps, signal);
+    if (dueMs === 0) await this.takeTurn(latest, signal);
+    else this.since = undefined;
+    return dueMs;
+  }
+
+  private async takeTurn(latest: bigint, signal: AbortSignal): Promise<void> {
+    const { clock, staggerMs, resubmissionTimeoutMs } = this.deps;
     // After a successful publication, the RPC endpoint may lag or a reorg may have undone it. Wait before retrying.
     if (this.published?.after === latest && clock.monotonic() < this.published.time + resubmissionTimeoutMs) return;
     const standby = await this.nextActiveSetCandidate(latest, signal);
@@ -79,16 +84,6 @@ export class EpochPublisher {
     const { reader } = this.deps;
     const data = await reader.cachedCall(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
     return decodeCallResult(VALIDATOR_REGISTRY, name, data);
-  }
-
-  /**
-   * Returns true if the next epoch can be published. It uses the later of the local clock and the chain's time, because
-   * local chains produce blocks only on demand. The registry contract makes the final check.
-   */
-  private async isOpen(signal: AbortSignal): Promise<boolean> {
-    const from = await this.view("publishableFrom", signal);
-    if (BigInt(Math.floor(this.deps.clock.now() / 1_000)) >= from) return true;
-    return (await this.deps.reader.finalized(signal)).timestamp >= from;
   }
 
   private async turn(latest: bigint, signal: AbortSignal): Promise<number> {

@@ -58,8 +58,9 @@ export class RotationRelay {
    * Collects rotation signatures from peers, and then delivers one rotation if it has a quorum and it is this
    * validator's turn. Signatures are collected even while the gateway is unreachable, because their signers may no
    * longer be available later.
+   * @returns True if this process holds the sender's lease, and has found the gateway up to date.
    */
-  async step(peers: readonly AttestationPeer[], signal: AbortSignal): Promise<void> {
+  async step(peers: readonly AttestationPeer[], signal: AbortSignal): Promise<boolean> {
     const { epochs } = this.deps;
     const { epoch: newest } = await epochs.current(signal);
     const oldest = newest > EPOCHS_BACK ? newest - EPOCHS_BACK : 1n;
@@ -67,23 +68,26 @@ export class RotationRelay {
     if (this.known === undefined || this.known < newest) {
       await this.collect(peers, this.known === undefined || this.known < oldest ? oldest : this.known, newest, signal);
     }
-    await whileSending(this.deps.txManager, "rotation deliverer", (term) => this.advance(newest, term), signal);
+    const advance = (term: AbortSignal): Promise<boolean> => this.advance(newest, term);
+    return (await whileSending(this.deps.txManager, "rotation deliverer", advance, signal)) === true;
   }
 
-  private async advance(newest: bigint, signal: AbortSignal): Promise<void> {
+  /** Returns true if the gateway already has the newest epoch. */
+  private async advance(newest: bigint, signal: AbortSignal): Promise<boolean> {
     const { sets, clock } = this.deps;
     const current = await calledEpoch(this.deps.reader, this.target, signal);
     this.known = current;
     if (current >= newest) {
       this.behindSince = undefined;
       this.since = undefined;
-      return;
+      return true;
     }
     if (this.behindSince?.epoch !== current) this.behindSince = { epoch: current, time: clock.monotonic() };
     const set = await sets.of(this.target, current, signal);
     const next = await this.provable(current, await this.missing(current, newest, signal), set);
     if (next !== undefined) await this.deliver(next.rotation, next.proof, current, set, signal);
     else if (clock.monotonic() > this.behindSince.time + SIGNING_MS) this.stuck(current, "NO_QUORUM");
+    return false;
   }
 
   /** Rotations after `current`, newest first. */

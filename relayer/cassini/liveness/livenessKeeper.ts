@@ -12,6 +12,7 @@ import type { Emit, LivenessCall } from "../cassiniEvents";
 import { LIVENESS, type LivenessAbi } from "../../../protocol/abi/liveness";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { decodeCallResult, revertName, revertOf, type RevertName } from "../../../runtime/chain/callResult";
+import { msUntil } from "../chainTime";
 import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
@@ -66,7 +67,7 @@ export class LivenessKeeper {
   /** Time since which each transaction has been due. */
   private due = new Map<string, number>();
   private spent: { readonly slot: bigint; readonly keys: Set<string> } = { slot: -1n, keys: new Set() };
-  /** Slots per period, read once per slot. */
+  /** Slots per period. */
   private slots = 0n;
   private rejected = "";
 
@@ -89,13 +90,13 @@ export class LivenessKeeper {
     },
   ) {}
 
-  async step(signal: AbortSignal): Promise<void> {
-    const slot = await this.view("currentSlot", [], signal);
+  /** @returns The number of milliseconds until the next step is due, unless a change or a signature comes first. */
+  async step(signal: AbortSignal): Promise<number> {
+    this.slots = await this.view("SLOTS", [], signal);
+    const slotSeconds = (await this.view("PERIOD", [], signal)) / this.slots;
+    const slot = (await this.deps.reader.finalized(signal)).timestamp / slotSeconds;
     const period = await this.view("openPeriod", [], signal);
-    if (this.spent.slot !== slot) {
-      this.slots = await this.view("SLOTS", [], signal);
-      this.spent = { slot, keys: new Set() };
-    }
+    if (this.spent.slot !== slot) this.spent = { slot, keys: new Set() };
     const before = this.due;
     this.due = new Map();
     const epoch = await calledEpoch(this.deps.reader, this.target, signal);
@@ -113,9 +114,11 @@ export class LivenessKeeper {
     };
     await this.addMissing(period * this.slots, slot, isTurn, signal);
     await this.open(slot, epoch, set, isTurn, signal);
-    if ((await this.isClosable(signal)) && isTurn("closePeriod", period)) {
+    const closableInMs = await msUntil(await this.view("closableAt", [], signal), this.deps, signal);
+    if (closableInMs === 0 && isTurn("closePeriod", period)) {
       await this.send("closePeriod", [], period, `${period}`, signal);
     }
+    return this.due.size > 0 ? 0 : closableInMs;
   }
 
   private async view<Name extends FunctionName<LivenessAbi>>(
@@ -125,16 +128,6 @@ export class LivenessKeeper {
   ): Promise<Returned<LivenessAbi, Name>> {
     const data = LIVENESS.encodeFunctionData(name, args);
     return decodeCallResult(LIVENESS, name, await this.deps.reader.cachedCall(this.target.liveness, data, signal));
-  }
-
-  /**
-   * Returns true if the open period can be closed. It uses the later of the local clock and the chain's time, because
-   * local chains produce blocks only on demand. The contract makes the final check.
-   */
-  private async isClosable(signal: AbortSignal): Promise<boolean> {
-    const from = await this.view("closableAt", [], signal);
-    if (BigInt(Math.floor(this.deps.clock.now() / 1_000)) >= from) return true;
-    return (await this.deps.reader.finalized(signal)).timestamp >= from;
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { LaneState } from "../../../protocol/crosschain/laneStorage";
 import { RelayerError } from "../../../runtime/errors";
-import type { ChainLog, ChainReader, LogPage } from "../../../runtime/ports";
+import type { ChainLog, ChainReader, FinalWait, LogPage } from "../../../runtime/ports";
 import type { BlockRecord } from "../../store/repositories/blockRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
@@ -83,6 +83,12 @@ export class Watcher {
       readonly logAttempts: number;
     },
   ) {}
+
+  /** The last block that has been processed, and the interval of the blocks that can have a lane header. */
+  get progress(): Pick<FinalWait, "after" | "interval"> {
+    const { block = -1n, state } = this.position?.cursor ?? {};
+    return { after: block, interval: state === undefined || state.headerInterval === 0n ? 1n : state.headerInterval };
+  }
 
   /** Processes newly finalized blocks; true if the lane changed. */
   async step(signal: AbortSignal): Promise<boolean> {

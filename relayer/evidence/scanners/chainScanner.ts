@@ -13,6 +13,8 @@ import { decodeSignedCall, type SignedContent } from "../statements";
 export const MAX_BACKLOG_BLOCKS = 20_000n;
 /** A signer set has at most 21 members, so calldata with more signatures was not accepted by a contract. */
 const MAX_SIGNATURES = 21;
+/** The search advances this often while nothing happens, so that the next one fits in one request. */
+const IDLE_STEP_MS = 300_000;
 
 /**
  * Searches the calldata of the deliveries, rotations and certifications that one chain has accepted. A forger need not
@@ -64,6 +66,13 @@ export class ChainScanner {
       this.attempt = 0;
       await store.evidence.advance(chainId, cursor);
     }
+  }
+
+  /** Waits until a final block that has not been searched may have changed the gateway or the rollup. */
+  async untilChanged(signal: AbortSignal): Promise<void> {
+    const { chainId, reader } = this.chain;
+    const after = (await this.deps.store.evidence.cursor(chainId)) ?? -1n;
+    await reader.untilFinal({ facts: ["lanes", "rollup"], after, timeoutMs: IDLE_STEP_MS }, signal);
   }
 
   /** Returns false if the block must be searched again, because there was no room for one of its signatures. */

@@ -47,6 +47,8 @@ export interface CertifierKey {
  */
 export class Certifier {
   /** The pending batches that have already been signed, as `hash:epoch` keys. */
+  /** True if the last attempt to submit found too few signatures for the newest pending batch. */
+  lacksQuorum = false;
   private signed = new Set<string>();
   /** Highest batch known to be certified on chain. */
   private certifiedTo = -1n;
@@ -158,6 +160,7 @@ export class Certifier {
     for (const { batch, hash } of [...pending].reverse()) {
       const signatures = await store.rollup.signaturesOf(this.rollup, hash, set.epoch);
       const proof = quorumProof(set.signers, signatures);
+      if (hash === pending.at(-1)?.hash) this.lacksQuorum = proof === undefined;
       if (proof === undefined) continue;
       if (!this.isTurn(hash, set)) return;
       const data = ROLLUP.encodeFunctionData("certify", [abiBatch(batch), set.epoch, proof.signers, proof.signatures]);

@@ -1,7 +1,7 @@
 import type { Certificate } from "../../../protocol/layer2/batches/certificate";
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../config/config";
 import type { PackedError } from "../../../runtime/threads/packedError";
-import type { ChainReader, StateReader } from "../../../runtime/ports";
+import type { ChainReader, FactReader, StateReader } from "../../../runtime/ports";
 import type { EndpointEvent } from "../../../runtime/chain/endpoints/endpointPool";
 import type { RollupProgress } from "../follower/nodeMessages";
 import type { FollowerEvent } from "../follower/followerEvents";
@@ -17,6 +17,7 @@ import type { TxManagerCalls } from "./remoteTxManager";
 /** The chain reader functions that are executed in the main thread, because it tracks which blocks are finalized. */
 export const READS = [
   "finalized",
+  "untilFinal",
   "block",
   "timestampOf",
   "laneState",
@@ -44,7 +45,7 @@ export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "p
 }
 
 /** Functions that the main thread exposes to the L2 thread. */
-export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> &
+export type MainCalls = Pick<ChainReader & FactReader & StateReader, (typeof READS)[number]> &
   Layer2Store["rollup"] &
   Layer2Store["retention"] &
   Layer2Store["transactions"] &

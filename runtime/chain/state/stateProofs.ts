@@ -12,10 +12,16 @@ import { verifyAccount } from "./storageProof";
 
 /** Contracts whose code is cached. */
 const CACHED_CODES = 64;
+/** The numbers of proven accounts and storage values that are cached. */
+const CACHED_ACCOUNTS = 64;
+const CACHED_VALUES = 2_048;
 
 /** Reads account state and verifies it with Merkle proofs (EIP-1186), so the data can come from any RPC endpoint. */
 export class StateProofs {
   private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED_CODES });
+  /** Accounts by state root and address, and values by storage root and slot. A root fixes everything below it. */
+  private readonly accounts = new LRUCache<string, ProvenAccount>({ max: CACHED_ACCOUNTS });
+  private readonly values = new LRUCache<string, bigint>({ max: CACHED_VALUES });
 
   constructor(
     private readonly chainId: bigint,
@@ -25,10 +31,31 @@ export class StateProofs {
      * requested block when it is requested by this tag.
      */
     private readonly tag: string | undefined,
+    private readonly onProven?: (account: string, block: VerifiedBlock, storageRoot: string) => void,
   ) {}
 
-  /** Proves an account and the values of its `slots` at the end of `block`. */
+  /**
+   * Proves an account and the values of its `slots` at the end of `block`. This needs no request if the account has been
+   * proven at that block, and the slots under the same storage root.
+   */
   async account(
+    account: string,
+    slots: readonly string[],
+    block: VerifiedBlock,
+    signal: AbortSignal,
+  ): Promise<ProvenAccount> {
+    const key = `${block.stateRoot} ${account.toLowerCase()}`;
+    const known = this.accounts.get(key);
+    const values = slots.map((slot) => known && this.values.get(`${known.storageRoot} ${slot}`));
+    const isKnown = known !== undefined && values.every((value) => value !== undefined);
+    const proven = isKnown ? { ...known, values } : await this.request(account, slots, block, signal);
+    this.accounts.set(key, proven);
+    for (const [index, slot] of slots.entries()) this.values.set(`${proven.storageRoot} ${slot}`, proven.values[index]);
+    this.onProven?.(account, block, proven.storageRoot);
+    return proven;
+  }
+
+  private async request(
     account: string,
     slots: readonly string[],
     block: VerifiedBlock,

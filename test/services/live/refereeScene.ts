@@ -24,7 +24,7 @@ import { MOCK_INPUTS } from "../../support/live/simulatedMatch";
 import { walletOf, type Scene } from "../../support/scenes/layer2Scene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
-import { ManualClock } from "./manualClock";
+import { ManualClock } from "../../support/manualClock";
 
 /** The IDs under which the web server describes the test game in different ways. Only `listed` is on layer 2. */
 export const GAME_IDS = { listed: 1, otherListed: 2, unlisted: 3, turnBased: 4, unknown: 5, unreadable: 6 } as const;

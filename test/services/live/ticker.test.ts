@@ -9,7 +9,7 @@ import { Match } from "../../../services/live/match";
 import { Ticker } from "../../../services/live/ticker";
 import { LIVE_FREE } from "../../support/live/liveScene";
 import { mockLiveRules } from "../../support/live/simulatedMatch";
-import { ManualClock } from "./manualClock";
+import { ManualClock } from "../../support/manualClock";
 import { playerOf } from "./refereeScene";
 
 describe("Referee: Ticker", () => {

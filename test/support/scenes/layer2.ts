@@ -18,6 +18,7 @@ import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Router } from "../../../relayer/layer2/sequencer/api/router";
 import { forwardRequests } from "../../../relayer/layer2/thread/forwardRequests";
 import { assembleSequencer } from "../../../relayer/layer2/sequencer/runSequencer";
+import { factsOf } from "../../../relayer/app/polling";
 import { Store } from "../../../relayer/store/store";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { systemClock } from "../../../runtime/systemClock";
@@ -69,7 +70,12 @@ export async function startLayer2(
 
   const chain = { chainId: CHAIN_ID, endpoints: [endpoint.url] };
   // All loops share one read of the final block per poll.
-  const polling = { pollMs: POLL_MS, maxPeriodMs: POLL_MS, contracts: () => [], clock };
+  const polling = {
+    pollMs: POLL_MS,
+    maxPeriodMs: POLL_MS,
+    facts: () => factsOf({ rollup: deploymentFile.contracts.Rollup?.address }),
+    clock,
+  };
   const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest", polling, ...reading });
   const fees = { maxGasPrice: 100n * GWEI };
   const signer = accountOf(SEQUENCER);

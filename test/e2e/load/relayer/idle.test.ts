@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { deploy, type Deployment } from "../../../../deploy/deployment";
+import { factsOf } from "../../../../relayer/app/polling";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { opposite } from "../../../../relayer/cassini/lane";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
@@ -91,9 +92,9 @@ describe("RPC load while the network is idle", () => {
   after(() => endpoint.stop());
 
   const addressOf = (name: Name): string => deployment.deploymentFile.contracts[name]?.address as string;
-  const reading = (names: readonly Name[], maxPeriodMs = Infinity) => ({
+  const reading = (contracts: Parameters<typeof factsOf>[0], maxPeriodMs = Infinity) => ({
     ...({ chainId: 31_337n, endpoints: [endpoint.url], quorum: 1, finality: "latest", hedgeMs: 60_000 } as const),
-    polling: { pollMs: 450, contracts: () => names.map(addressOf), maxPeriodMs, clock },
+    polling: { pollMs: 450, facts: () => factsOf(contracts), maxPeriodMs, clock },
   });
 
   /** Counts the calls of `POLLS` polls with a block each, after half as many that let the start's news pass. */
@@ -128,7 +129,6 @@ describe("RPC load while the network is idle", () => {
       txManager,
     };
     const operator = new Operator("one");
-    const reader = new EndpointQuorum(reading(["Gateway", "ValidatorRegistry", "Liveness"]));
     const remote = new FakeChain(opposite(lane), epochOf(1n, ["one"]));
     remote.settle();
     const contracts = {
@@ -136,6 +136,7 @@ describe("RPC load while the network is idle", () => {
       registry: addressOf("ValidatorRegistry"),
       liveness: addressOf("Liveness"),
     };
+    const reader = new EndpointQuorum(reading(contracts));
     const chains = new Map<bigint, CassiniChain>([
       [31_337n, { ...chain, reader }],
       [REMOTE_CHAIN, { ...chain, reader: remote }],
@@ -151,7 +152,7 @@ describe("RPC load while the network is idle", () => {
   });
 
   it("stays within 4 calls per second for the sequencer and its follower", async () => {
-    const layer2 = await startLayer2(deployment, reading(["Rollup"], 3_600));
+    const layer2 = await startLayer2(deployment, reading({ rollup: addressOf("Rollup") }, 3_600));
     try {
       expect(await onBsc()).to.be.within(1, 4);
     } finally {

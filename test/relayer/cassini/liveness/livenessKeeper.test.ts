@@ -219,7 +219,7 @@ describe("LivenessKeeper", () => {
       await know("dave", headerOf(990n), NAMES);
       const keeper = await keeperOf("dave");
       const call = home.call.bind(home);
-      const responses: Readonly<Record<string, bigint>> = { SLOTS: 10_000n, openPeriod: 0n, currentSlot: 1_000_000n };
+      const responses: Readonly<Record<string, bigint>> = { SLOTS: 10_000n, PERIOD: 10_000n, openPeriod: 0n };
       const lies = new Map(
         Object.entries(responses).map(([name, value]) => [
           LIVENESS.dynamic.encodeFunctionData(name),

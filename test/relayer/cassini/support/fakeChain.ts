@@ -27,6 +27,7 @@ import type {
   ChainLog,
   ChainReader,
   EpochReader,
+  FactReader,
   ProvenEpoch,
   TransactionOutcome,
   TxManager,
@@ -71,7 +72,7 @@ const revert = (name: string, args: readonly unknown[]): never => {
  * An exact model of a chain with one gateway and one lane: a list of blocks with their logs and end states. Tests move
  * `finalized` themselves. Setting `tamper` makes its endpoints lie.
  */
-export class FakeChain implements ChainReader, EpochReader {
+export class FakeChain implements ChainReader, EpochReader, FactReader {
   readonly sent: Message[] = [];
   /** Sequence number of every execution, in order: a message executed twice appears twice. */
   readonly executed: bigint[] = [];
@@ -230,6 +231,11 @@ export class FakeChain implements ChainReader, EpochReader {
     const logs = this.logsOf.slice(Number(from), Number(end) + 1).flat();
     return { logs: this.tamper(logs, attempt), to: end };
   }
+
+  /** This chain watches nothing, so every wait ends at once. */
+  async untilFinal(): Promise<void> {}
+  async untilStale(): Promise<void> {}
+  hint(): void {}
 
   cachedCall(to: string, data: string): Promise<string> {
     return this.call(to, data);

@@ -8,6 +8,8 @@ import type { ChainReader, Clock, EpochReader, TxManager, VerifiedBlock } from "
 
 const not = (): Promise<never> => Promise.reject(new Error("nobody asks for it"));
 
+const SLOT_SECONDS = 75n;
+
 /** A clock that tests move themselves. */
 export class HandClock implements Clock {
   time = 1_000_000;
@@ -33,13 +35,12 @@ export interface Sent {
 export class FakeHome implements ChainReader, EpochReader {
   readonly chainId = 31_337n;
   readonly sent: Sent[] = [];
-  slot = 13n;
   period = 2n;
   closableAt = 2_000_000_000n;
   lastCheckedBlock = 0n;
   readonly checks = new Map<bigint, { readonly digest: string; readonly epoch: bigint; readonly signed: bigint }>();
   finalizedBlock = 1_000n;
-  timestamp = 1_000n;
+  timestamp = 13n * SLOT_SECONDS;
   publishableFrom = 2_000_000_000n;
   standby: string[] = [];
   /** Revert data of every gas estimate, if set. */
@@ -51,6 +52,15 @@ export class FakeHome implements ChainReader, EpochReader {
   readonly earlier = new Map<bigint, readonly string[]>();
 
   constructor(public epoch: Rotation) {}
+
+  /** The liveness slot of the chain's time. */
+  get slot(): bigint {
+    return this.timestamp / SLOT_SECONDS;
+  }
+
+  set slot(slot: bigint) {
+    this.timestamp = slot * SLOT_SECONDS;
+  }
 
   currentEpoch(): Promise<Rotation> {
     return Promise.resolve(this.epoch);
@@ -79,8 +89,8 @@ export class FakeHome implements ChainReader, EpochReader {
         return argument === this.epoch.epoch ? this.epoch.signers : (this.earlier.get(argument) ?? []);
       case "SLOTS":
         return 6n;
-      case "currentSlot":
-        return this.slot;
+      case "PERIOD":
+        return 6n * SLOT_SECONDS;
       case "openPeriod":
         return this.period;
       case "closableAt":

@@ -22,7 +22,13 @@ class CountingProofs extends StateProofs {
   }
 
   override async account(_account: string, slots: readonly string[], block: VerifiedBlock): Promise<ProvenAccount> {
-    return { nonce: 1n, balance: 0n, codeHash: keccak256(CODE), values: slots.map(() => block.number / 10n) };
+    return {
+      nonce: 1n,
+      balance: 0n,
+      codeHash: keccak256(CODE),
+      storageRoot: ZeroHash,
+      values: slots.map(() => block.number / 10n),
+    };
   }
 
   override async code(): Promise<Uint8Array> {

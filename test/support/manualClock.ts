@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Clock } from "../../../runtime/ports";
+import type { Clock } from "../../runtime/ports";
 
 interface Sleeper {
   readonly until: number;
