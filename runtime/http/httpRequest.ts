@@ -1,6 +1,6 @@
 import * as http from "node:http";
 import * as https from "node:https";
-import { isIP } from "node:net";
+import { isIP, type Socket } from "node:net";
 import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { discardConnection, limitConnectionReuse } from "../../sdk/transport/connectionReuse";
@@ -39,11 +39,23 @@ export interface Upload {
   readonly body: Buffer;
 }
 
-/** Closes idle connections before the server does. Many servers close them after five seconds. */
-const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
+/**
+ * An idle connection outlasts the pauses between a quiet relayer's polls, which would otherwise each need a TLS
+ * handshake. Node.js closes it sooner if the server announces a shorter timeout.
+ */
+const CONNECTIONS = { keepAlive: true, timeout: 26_000 };
+/** Idle time from which a server may be closing a connection. Many do so after five seconds, without announcing it. */
+const STALE_MS = 4_000;
+/** The monotonic time at which each connection last became idle. */
+const freedAt = new WeakMap<Socket, number>();
+
+function pooling(agent: http.Agent): http.Agent {
+  return tunnelling(agent).on("free", (socket: Socket) => freedAt.set(socket, performance.now()));
+}
+
 const clientsWith = (options: http.AgentOptions) => ({
-  plain: { request: http.request, agent: tunnelling(new http.Agent(options)) },
-  secure: { request: https.request, agent: tunnelling(new https.Agent(options)) },
+  plain: { request: http.request, agent: pooling(new http.Agent(options)) },
+  secure: { request: https.request, agent: pooling(new https.Agent(options)) },
 });
 const ANYWHERE = clientsWith(CONNECTIONS);
 /**
@@ -74,7 +86,7 @@ const PIECE_MS = 250;
  *
  * Credentials in the URL are sent as basic authentication, and redirects are not followed. Remote hosts are reached
  * through the proxy configured in the environment, if any (see `proxyFor`). Aborting `signal` also stops reading the
- * body.
+ * body. A request is repeated if the server closes a connection that has long been idle, so it must be safe to repeat.
  */
 export function httpRequest(
   url: URL,
@@ -96,7 +108,7 @@ export async function publicRequest(url: URL, signal: AbortSignal, upload?: Uplo
 }
 
 function send(
-  { plain, secure }: typeof ANYWHERE,
+  clients: typeof ANYWHERE,
   url: URL,
   signal: AbortSignal,
   given?: Upload | string,
@@ -104,17 +116,20 @@ function send(
 ): Promise<HttpResponse> {
   limitConnectionReuse();
   const upload = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
-  const { request, agent } = url.protocol === "https:" ? secure : plain;
+  const { request, agent } = url.protocol === "https:" ? clients.secure : clients.plain;
   // Compression would only cost time on this machine, as a BSC node compresses every response when asked to.
   const isLocal = isLoopback(url.hostname);
   // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
   const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";
   const headers = { "user-agent": agentName, ...(!isLocal && { "accept-encoding": "gzip" }) };
   const post = upload && { method: "POST", headers: { ...headers, ...upload.headers } };
+  const startedAt = performance.now();
   return new Promise((resolve, reject) => {
+    let hasResponse = false;
     const proxy = isLocal ? undefined : proxyFor(url, process.env);
     const route: Tunnelled = { tunnel: proxy && { proxy, signal } };
     const sent = request(url, { agent, signal, headers, ...tls, ...route, ...post }, (response) => {
+      hasResponse = true;
       const body = response.headers["content-encoding"] === "gzip" ? decompressed(response) : response;
       const { socket, statusCode = 0 } = response;
       resolve({
@@ -124,7 +139,13 @@ function send(
         discardConnection: () => discardConnection(agent, socket),
       });
     });
-    sent.on("error", reject);
+    sent.on("error", (error: NodeJS.ErrnoException) => {
+      const isClosed = !hasResponse && (error.code === "ECONNRESET" || error.code === "EPIPE");
+      const idleSince = sent.socket === null ? undefined : freedAt.get(sent.socket);
+      const wasStale = idleSince !== undefined && startedAt - idleSince >= STALE_MS;
+      if (isClosed && wasStale) resolve(send(clients, url, signal, given, tls));
+      else reject(error);
+    });
     // A response that switches protocols closes the request without an error.
     const closed = (): void => reject(new Error("the connection was closed without a response"));
     sent.once("close", closed).once("response", () => sent.off("close", closed));

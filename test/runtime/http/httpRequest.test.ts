@@ -2,6 +2,8 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { mock } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { ResponseTooLargeError, readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
@@ -32,6 +34,32 @@ describe("httpRequest", () => {
     ask(listener)
       .then((response) => readResponseText(response, MAX_BYTES))
       .catch((error: unknown) => error);
+
+  describe("if the server closes a reused connection instead of responding", () => {
+    afterEach(() => mock.restoreAll());
+
+    /** Makes a second request after `idleMs`, and returns the number of the request that the server has responded to. */
+    async function secondAfter(idleMs: number): Promise<unknown> {
+      let requests = 0;
+      await outcome(({ socket }, reply) => (++requests === 2 ? socket.destroy() : reply.end(`${requests}`)));
+      await nextTurn();
+      const later = performance.now() + idleMs;
+      mock.method(performance, "now", () => later);
+      const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+      return httpRequest(url, end.signal, "{}").then(
+        (response) => readResponseText(response, MAX_BYTES),
+        (error: NodeJS.ErrnoException) => error.code,
+      );
+    }
+
+    it("repeats the request if the connection had been idle for five seconds", async () => {
+      expect(await secondAfter(5_000)).to.equal("3");
+    });
+
+    it("fails if the connection had just been used", async () => {
+      expect(await secondAfter(0)).to.equal("ECONNRESET");
+    });
+  });
 
   it("decompresses a gzip response", async () => {
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(gzipSync("größer")))).to.equal("größer");
