@@ -1,3 +1,4 @@
+import { linkAbort } from "../../runtime/async/abort";
 import { failureCode } from "../../runtime/errors";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
@@ -7,15 +8,17 @@ import { watchChecks } from "./checks/watchChecks";
 import { watchForks } from "./hardForks";
 import { LaneLatency } from "./laneLatency";
 import { laneLabel, type Metrics } from "../../runtime/metrics/metrics";
-import type { ChainReader, Clock } from "../../runtime/ports";
+import type { ChainReader, Clock, FactReader } from "../../runtime/ports";
 import { Readiness, type ReadinessCheck } from "../../runtime/metrics/readiness";
 import type { Context, Role } from "../role/role";
 import type { Store } from "../store/store";
 
-/** Interval between polls of heights and lanes. */
-const POLL_MS = 2_000;
-/** Pending transactions and registered peers are read only once per this many polls. */
-const POLLS_PER_SLOW_POLL = 15;
+/** Interval between polls of a chain's finalized block. */
+const FINALITY_MS = 10_000;
+/** Interval between polls of readiness, pending transactions and registered peers. */
+const SLOW_MS = 30_000;
+/** Interval between polls while something is not ready, and the shortest one between polls of the lanes. */
+const PAUSE_MS = 2_000;
 /** How long a chain's finality check may go without succeeding before the process reports that it is not ready. */
 const TOLERANCE_MS = 30_000;
 
@@ -40,14 +43,20 @@ export function staleFinality(
   return isOld ? `the final block ${number} is ${age} s old` : undefined;
 }
 
+type MonitoredChain = Pick<ChainReader, "finalized"> & Pick<FactReader, "untilStale">;
+
+interface StoreCheckDeps extends Pick<MonitorDeps, "metrics" | "clock"> {
+  readonly store: Pick<Store, "check">;
+}
+
 export interface MonitorDeps {
   readonly config: RelayerConfig;
-  readonly readers: ReadonlyMap<bigint, ChainReader>;
+  readonly readers: ReadonlyMap<bigint, MonitoredChain>;
   readonly access: ReadonlyMap<bigint, ChainAccess>;
   readonly sender: string | undefined;
   readonly metrics: Metrics;
   readonly readiness: Pick<Readiness, "succeeded" | "failed" | "report">;
-  readonly store: Pick<Store, "check" | "transactions">;
+  readonly store: Pick<Store, "transactions">;
   readonly clock: Clock;
   readonly onPeers: (peerUrls: readonly string[]) => void;
 }
@@ -68,7 +77,7 @@ export function startMonitor(
     check === undefined ? [] : [[name, check] as const],
   );
   const readiness = new Readiness(readinessChecks(seen), clock, {
-    store: () => store.check(),
+    store: () => checkStore(context),
     ...Object.fromEntries(conditions),
   });
   const deps = {
@@ -100,44 +109,63 @@ export function startMonitor(
 }
 
 /**
- * Polls chains, lanes and registered peers until `signal` aborts. A failed poll shows up in the metrics and
- * never stops the loop.
+ * Polls chains, lanes, readiness and registered peers until `signal` aborts. A failed poll shows up in the metrics and
+ * never stops its loop.
  */
 export async function monitor(deps: MonitorDeps, signal: AbortSignal): Promise<void> {
   const { config, metrics, clock, sender } = deps;
   for (const { chainId, finalWithinSeconds } of config.chains) {
     if (finalWithinSeconds !== undefined) metrics.finalizedLimit.set({ chain: `${chainId}` }, finalWithinSeconds);
   }
-  const lanes = config.lanes.map((lane) => ({ lane, latency: new LaneLatency() }));
-  for (let count = 0; !signal.aborted; count++) {
-    const polls = [
-      ...config.chains.map((chain) => pollFinality(deps, chain, signal)),
-      ...lanes.map(({ lane, latency }) => pollLane(deps, lane, latency, signal)),
-      pollProcess(deps),
-    ];
-    if (count % POLLS_PER_SLOW_POLL === 0) {
-      polls.push(pollPeers(deps, signal));
-      if (sender !== undefined) {
-        polls.push(...config.chains.map((chain) => pollTransactions(deps, chain, sender)));
-      }
+  /** Repeats a poll, and does so sooner if it has returned false. */
+  const every = async (intervalMs: number, poll: () => Promise<unknown>): Promise<void> => {
+    while (!signal.aborted) {
+      const result = await poll().catch(() => undefined);
+      await clock.sleep(result === false ? PAUSE_MS : intervalMs, signal).catch(() => undefined);
     }
-    await Promise.allSettled(polls);
-    await clock.sleep(POLL_MS, signal).catch(() => undefined);
-  }
+  };
+  const sending = sender === undefined ? [] : config.chains.map((chain) => () => pollTransactions(deps, chain, sender));
+  await Promise.all([
+    ...config.chains.map((chain) => every(FINALITY_MS, () => pollFinality(deps, chain, signal))),
+    ...sending.map((poll) => every(SLOW_MS, poll)),
+    every(SLOW_MS, () => pollReadiness(deps)),
+    every(SLOW_MS, () => pollPeers(deps, signal)),
+    watchLanes(deps, signal),
+  ]);
 }
 
-async function pollFinality(deps: MonitorDeps, chain: ChainConfig, signal: AbortSignal): Promise<void> {
+/** Returns true if the chain has a recent finalized block. */
+async function pollFinality(deps: MonitorDeps, chain: ChainConfig, signal: AbortSignal): Promise<boolean> {
   const { readers, metrics, readiness, clock } = deps;
   const name = chainCheck(chain.chainId);
   try {
-    const block = await (readers.get(chain.chainId) as ChainReader).finalized(signal);
+    const block = await (readers.get(chain.chainId) as MonitoredChain).finalized(signal);
     metrics.finalizedHeight.set({ chain: `${chain.chainId}` }, Number(block.number));
     metrics.finalizedTime.set({ chain: `${chain.chainId}` }, Number(block.timestamp));
     const stale = staleFinality(chain, block, clock.now());
     if (stale === undefined) readiness.succeeded(name);
     else readiness.failed(name, stale);
+    return stale === undefined;
   } catch (error) {
     readiness.failed(name, failureCode(error));
+    return false;
+  }
+}
+
+/** Updates the lanes' metrics whenever a gateway may have changed. */
+async function watchLanes(deps: MonitorDeps, signal: AbortSignal): Promise<void> {
+  const { config, readers, clock } = deps;
+  const lanes = config.lanes.map((lane) => ({ lane, latency: new LaneLatency() }));
+  while (lanes.length > 0 && !signal.aborted) {
+    const wait = { facts: ["lanes"], since: clock.monotonic() } as const;
+    await Promise.allSettled(lanes.map(({ lane, latency }) => pollLane(deps, lane, latency, signal)));
+    await clock.sleep(PAUSE_MS, signal).catch(() => undefined);
+    const { controller, unlink } = linkAbort(signal);
+    const changes = [...readers.values()].map((reader) => reader.untilStale(wait, controller.signal));
+    await Promise.race(changes).catch(() => undefined);
+    unlink();
+    // Any reason avoids the cost of creating an error.
+    controller.abort(wait);
   }
 }
 
@@ -160,16 +188,25 @@ async function pollLane(
   }
 }
 
-/** Updates the metrics for database health and process readiness. */
-async function pollProcess({ store, metrics, readiness, clock }: MonitorDeps): Promise<void> {
+/** Rejects if the store is not writable, and exports the result and the duration of the check. */
+export async function checkStore({ store, metrics, clock }: StoreCheckDeps): Promise<void> {
   const began = clock.monotonic();
-  const up = await store.check().then(
-    () => 1,
-    () => 0,
-  );
-  metrics.storeUp.set(up);
-  metrics.storeSeconds.set((clock.monotonic() - began) / 1_000);
-  metrics.ready.set((await readiness.report()).ready ? 1 : 0);
+  try {
+    await store.check();
+    metrics.storeUp.set(1);
+  } catch (error) {
+    metrics.storeUp.set(0);
+    throw error;
+  } finally {
+    metrics.storeSeconds.set((clock.monotonic() - began) / 1_000);
+  }
+}
+
+/** Returns true if the process is ready. The report includes a check of the store. */
+async function pollReadiness({ metrics, readiness }: MonitorDeps): Promise<boolean> {
+  const { ready } = await readiness.report();
+  metrics.ready.set(ready ? 1 : 0);
+  return ready;
 }
 
 async function pollPeers({ config, access, onPeers }: MonitorDeps, signal: AbortSignal): Promise<void> {

@@ -45,6 +45,8 @@ export interface CassiniDeps {
   readonly signers: readonly AttestationSigner[];
   /** Currently known peers. */
   readonly peers: () => readonly AttestationPeer[];
+  /** Resolves when the peers next change. If absent, they are polled. */
+  readonly untilPeersChange?: (signal: AbortSignal) => Promise<void>;
   /**
    * The authority gateway, whose signer set all other gateways follow, together with its validator registry. If absent,
    * the relayer does not handle signer set rotations.

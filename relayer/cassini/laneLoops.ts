@@ -101,7 +101,8 @@ export class LaneLoops {
         const stop = new AbortController();
         running.set(publicUrl, { stop, done: this.collectFrom(peer, AbortSignal.any([signal, stop.signal])) });
       }
-      await deps.clock.sleep(options.rotationMs, signal).catch(() => undefined);
+      const changed = deps.untilPeersChange?.(signal) ?? deps.clock.sleep(options.rotationMs, signal);
+      await changed.catch(() => undefined);
     }
     await Promise.all([...running.values()].map(({ done }) => done));
   }

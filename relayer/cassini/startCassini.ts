@@ -32,6 +32,7 @@ function depsOf(context: Context): CassiniDeps {
     chains: chainsOf(context),
     clock,
     peers: peers.madeBy((publicUrl, request) => new HttpPeer(publicUrl, request)),
+    untilPeersChange: (signal) => peers.untilChanged(signal),
     signers: config.roles.attestor ? signers : [],
     ...(home?.registry !== undefined && {
       authority: {

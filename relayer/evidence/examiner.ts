@@ -44,11 +44,13 @@ export class Examiner {
   constructor(private readonly deps: EvidenceDeps) {}
 
   async step(signal: AbortSignal): Promise<void> {
+    const { evidence } = this.deps.store;
+    if (await evidence.isEmpty()) return this.publish([]);
     try {
       await this.examine(signal);
     } finally {
       // Stored evidence must raise its alert even while no chain can be read.
-      if (!signal.aborted) await this.publish();
+      if (!signal.aborted) this.publish(await evidence.all());
     }
   }
 
@@ -140,9 +142,8 @@ export class Examiner {
   }
 
   /** Sets the metrics from the store, so that they also show what was found before a restart or by another process. */
-  private async publish(): Promise<void> {
-    const { store, metrics } = this.deps;
-    const all = await store.evidence.all();
+  private publish(all: readonly Evidence[]): void {
+    const { metrics } = this.deps;
     metrics.evidenceOpen.reset();
     metrics.evidenceFound.reset();
     for (const { validator, offense, isOwn, status, foundAt } of all) {

@@ -1,10 +1,12 @@
+import { isDeepStrictEqual } from "node:util";
 import { orAborted } from "../../runtime/async/abort";
 import { peerRequest, type PeerRequest, type PeerSettings } from "./peerRequest";
 
 /** The public URLs of other operators, taken from the configuration and the validator registry. */
 export class PeerList {
   private registered: readonly string[] | undefined;
-  private readonly announced = Promise.withResolvers<void>();
+  /** Resolves at the next change of the registered URLs. */
+  private change = Promise.withResolvers<void>();
   private listener: ((peerUrls: readonly string[]) => void) | undefined;
 
   constructor(private readonly config: Required<PeerSettings>) {}
@@ -22,14 +24,21 @@ export class PeerList {
 
   /** Replaces the list of URLs obtained from the registry. */
   announce(peerUrls: readonly string[]): void {
+    if (isDeepStrictEqual(peerUrls, this.registered)) return;
     this.registered = peerUrls;
-    this.announced.resolve();
+    this.change.resolve();
+    this.change = Promise.withResolvers();
     this.listener?.(peerUrls);
   }
 
   /** Resolves once the registry has been read for the first time, or immediately if peers do not come from it. */
   async listed(signal: AbortSignal): Promise<void> {
-    if (this.config.peers.fromRegistry) await orAborted(this.announced.promise, signal);
+    if (this.config.peers.fromRegistry && this.registered === undefined) await this.untilChanged(signal);
+  }
+
+  /** Resolves when the registered URLs next change. */
+  untilChanged(signal: AbortSignal): Promise<void> {
+    return orAborted(this.change.promise, signal);
   }
 
   /** Calls `listener` with the registered URLs once they are known, and after every change. Replaces any other. */

@@ -92,6 +92,11 @@ export class Store extends Repositories {
     engine.notifier?.listen(() => this.wake());
   }
 
+  /** True if other processes may write to the database. A SQLite file is locked for one relayer. */
+  get isShared(): boolean {
+    return this.engine.kind === "postgres";
+  }
+
   /**
    * Opens or creates the store and migrates it. Throws FILE_UNUSABLE if a SQLite file is not writable. `queryTimeoutMs`
    * limits later statements, not the migration.

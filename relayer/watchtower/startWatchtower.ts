@@ -25,11 +25,16 @@ export function startWatchtower({ config, log, metrics, clock, store, readers, t
     return txManager === undefined ? [] : [{ ...chain, pollMs, txManager }];
   });
   const taken = takesChannels ? watched : guarded;
+  // The lease of an idle process is not renewed unless the store is shared.
+  const isGuarded = async (chainId: bigint): Promise<boolean> =>
+    store.isShared
+      ? store.leases.isHeld(chainId, "watchtower", GUARD_GRACE_MS)
+      : guarded.some((chain) => chain.chainId === chainId);
   const submissions = new Submissions(new Map(taken.map((chain) => [chain.chainId, chain])), {
     store,
     clock,
     emit,
-    ...(takesChannels && { isGuarded: (chainId) => store.leases.isHeld(chainId, "watchtower", GUARD_GRACE_MS) }),
+    ...(takesChannels && { isGuarded }),
   });
   return {
     name: "watchtower",

@@ -1,7 +1,7 @@
 import type { Clock } from "../ports";
 import { Notifier } from "../async/notifier";
 
-/** Poll interval as a fallback for lost notifications from other processes. */
+/** Poll interval for data that may arrive without a notification. */
 const POLL_MS = 2_000;
 
 /** Maximum number of requests that may wait at the same time. Further requests get an immediate response. */
@@ -19,8 +19,16 @@ export class LongPoll {
     private readonly onNotification: (listener: () => void) => () => void,
   ) {}
 
-  /** Calls `page` until it returns something, `waitMs` have passed or `signal` aborts. */
-  async until<T>(page: () => Promise<readonly T[]>, waitMs: number, signal: AbortSignal): Promise<readonly T[]> {
+  /**
+   * Calls `page` until it returns something, `waitMs` have passed or `signal` aborts.
+   * @param mayMissNotifications True if data can arrive without a notification, so that `page` must also be polled.
+   */
+  async until<T>(
+    page: () => Promise<readonly T[]>,
+    waitMs: number,
+    signal: AbortSignal,
+    mayMissNotifications: boolean,
+  ): Promise<readonly T[]> {
     const deadline = this.clock.monotonic() + (this.waiting < WAITING_LIMIT ? waitMs : 0);
     const notifier = new Notifier();
     const subscription = notifier.listen();
@@ -31,7 +39,7 @@ export class LongPoll {
         const found = await page();
         const left = deadline - this.clock.monotonic();
         if (found.length > 0 || left <= 0 || signal.aborted) return found;
-        await subscription.wait(Math.min(left, POLL_MS), signal);
+        await subscription.wait(mayMissNotifications ? Math.min(left, POLL_MS) : left, signal);
       }
     } finally {
       this.waiting--;

@@ -11,6 +11,9 @@ export const laneLabel = (lane: LaneEnds): string => `${lane.sourceChainId}>${la
 /** Buckets of message latency, in seconds. */
 const LATENCY_BUCKETS = [1, 2, 4, 8, 15, 30, 60, 120, 300, 900, 3_600];
 
+/** Interval at which the event loop's delay is sampled. Each sample wakes the process, and includes this time. */
+const LOOP_SAMPLE_MS = 100;
+
 /** All metrics of a process, in one registry. */
 export class Metrics {
   readonly registry = withBuildInfo();
@@ -198,7 +201,7 @@ export class Metrics {
 
   /** Adds the process metrics of Node.js: CPU, memory, event loop. */
   watchProcess(): void {
-    collectDefaultMetrics({ register: this.registry });
+    collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: LOOP_SAMPLE_MS });
   }
 
   private counter<L extends string>(name: string, help: string, labelNames: readonly L[]): Counter<L> {

@@ -1,3 +1,4 @@
+import { orAborted } from "../async/abort";
 import { RelayerError, describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, StepReport, TransactionCall, TransactionOutcome, TxManager } from "../ports";
 import { SenderDuties, type DutyStatus, type Obstacle, type SenderDuty } from "./senderDuties";
@@ -10,6 +11,8 @@ import type { TransactionAccount, TransactionStore } from "./transactionStore";
  */
 const LEASE_MS = 5_000;
 const RENEW_MS = 1_000;
+/** Interval of the duties' probes and updates in a process that has no standby, where they only inform the operator. */
+const ALONE_MS = 5_000;
 
 /** Events for the operator. */
 export type LeaseEvent =
@@ -33,14 +36,17 @@ export interface LeasedTxManagerOptions {
   readonly account: TransactionAccount;
   readonly claimant: LeaseClaimant;
   readonly leases: SenderLeases;
-  /** True if all earlier processes are known to have ended, so their leases can be overruled. */
+  /**
+   * True if a lock keeps all other processes out of the store. The leases of earlier ones are then overruled, and this
+   * process's lease may expire while it sends nothing.
+   */
   readonly isAlone: boolean;
   readonly clock: Clock;
   /** Creates a new transaction manager that uses the given store. */
   readonly makeTxManager: (store: TransactionStore) => TermTxManager;
   readonly market: GasMarket;
   readonly observe: (event: LeaseEvent) => void;
-  /** Called every second with the state of every duty. */
+  /** Called every few seconds with the state of every duty. */
   readonly observeDuties: (duties: readonly DutyStatus[]) => void;
 }
 
@@ -56,6 +62,18 @@ interface Term {
   readonly end: (reason: Error) => void;
   /** True once the transactions that the previous holder left open are finished. */
   isReady: boolean;
+  /** The number of transactions that are being sent. */
+  submitting: number;
+  /** Called when the next transaction is submitted. */
+  onSubmit?: () => void;
+}
+
+/** Resolves when a term has a transaction to send or to recover, or has ended. */
+async function untilSending(term: Term): Promise<void> {
+  if (!term.isReady || term.submitting > 0) return;
+  const submitted = Promise.withResolvers<void>();
+  term.onSubmit = submitted.resolve;
+  await orAborted(submitted.promise, term.signal).catch(() => undefined);
 }
 
 /**
@@ -130,23 +148,32 @@ export class LeasedTxManager implements TxManager, GasMarket {
     // Aborting this releases the combined signal, which the term would otherwise retain.
     const done = new AbortController();
     const until = AbortSignal.any([signal, term.signal, done.signal]);
+    term.submitting += 1;
+    term.onSubmit?.();
     try {
       return await this.duties.sending(`transaction ${call.key}`, () => term.txManager.submit(call, until), until);
     } finally {
+      term.submitting -= 1;
       done.abort();
     }
   }
 
   /** Acquires the lease whenever it is free and renews it; releases it when `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    await Promise.all([this.compete(signal), this.watchDuties(signal), this.duties.run(signal)]);
+    const probing = this.duties.run(signal, this.hasNoStandby ? ALONE_MS : 0);
+    await Promise.all([this.compete(signal), this.watchDuties(signal), probing]);
+  }
+
+  /** A condition means that another lease, such as that of the sequencer's log, can move to a standby. */
+  private get hasNoStandby(): boolean {
+    return this.options.isAlone && this.condition === undefined;
   }
 
   private mayHold(): boolean {
     return this.condition?.() ?? true;
   }
 
-  /** Evaluates the duties every second. It has its own loop, so that it can never delay a renewal. */
+  /** Evaluates the duties in a loop of its own, so that they can never delay a renewal. */
   private async watchDuties(signal: AbortSignal): Promise<void> {
     const { clock, isAlone, observe, observeDuties } = this.options;
     while (!signal.aborted) {
@@ -160,7 +187,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
         this.duties.compareWith([]);
         observe({ kind: "lease_failed", reason: describeError(error) });
       }
-      await clock.sleep(RENEW_MS, signal).catch(() => undefined);
+      await clock.sleep(this.hasNoStandby ? ALONE_MS : RENEW_MS, signal).catch(() => undefined);
     }
     // If this fails, the status expires by itself.
     if (!isAlone) await this.announce(0).catch(() => undefined);
@@ -225,12 +252,15 @@ export class LeasedTxManager implements TxManager, GasMarket {
       joined: new WeakMap(),
       end: (reason) => lost.abort(reason),
       isReady: false,
+      submitting: 0,
     };
     this.term = term;
     observe({ kind: "sending", term: lease.term });
     const recovering = this.finishEarlier(term);
     let wasAway = false;
     while (!end.aborted) {
+      // Without a standby, a renewal only serves to notice an outage that has interrupted a transaction's writes.
+      if (this.hasNoStandby && !wasAway) await untilSending(term);
       await clock.sleep(RENEW_MS, end).catch(() => undefined);
       if (!this.mayHold()) lost.abort(new Error("this process may no longer send from this account"));
       if (end.aborted) break;

@@ -146,15 +146,18 @@ export class SenderDuties {
     this.probe("follow", check, BLOCK_PROBE_MS);
   }
 
-  /** Runs the probes until `signal` aborts. */
-  async run(signal: AbortSignal): Promise<void> {
+  /**
+   * Runs the probes until `signal` aborts.
+   * @param minIntervalMs The shortest interval of any probe.
+   */
+  async run(signal: AbortSignal, minIntervalMs = 0): Promise<void> {
     const repeatProbe = async (probe: Probe): Promise<void> => {
       while (!signal.aborted) {
         probe.runs.begin("the check");
         const failure = await orAborted(probe.check(signal), signal).then(() => undefined, describeError);
         probe.runs.end("the check", signal.aborted ? undefined : failure);
         probe.hasPassed = failure === undefined;
-        await this.clock.sleep(probe.everyMs, signal).catch(() => undefined);
+        await this.clock.sleep(Math.max(probe.everyMs, minIntervalMs), signal).catch(() => undefined);
       }
     };
     await Promise.all(this.probes.map(repeatProbe));
@@ -193,7 +196,7 @@ export class SenderDuties {
   }
 
   /**
-   * Evaluates all duties. Call this about once a second.
+   * Evaluates all duties. Call this at least every five seconds.
    * @param obstacleOf Asks the current term's transaction manager what its next transaction is waiting for.
    */
   async update(

@@ -9,8 +9,9 @@ interface Sleeper {
 /** A clock that moves only when a test moves it, and then wakes its sleepers in order. */
 export class ManualClock implements Clock {
   private elapsed = 0;
-  private readonly startedAt = Date.now();
   private readonly sleepers = new Set<Sleeper>();
+
+  constructor(private readonly startedAt = Date.now()) {}
 
   now(): number {
     return this.startedAt + this.elapsed;

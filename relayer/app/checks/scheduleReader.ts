@@ -134,6 +134,7 @@ export class ScheduleReader {
 
   /** Removes duplicates and ended calls. Critical ones come first, so that a flood of other calls cannot hide one. */
   private async withoutEnded({ calls }: Schedule): Promise<readonly ScheduledCall[]> {
+    if (calls.length === 0) return calls;
     const latest = new Map<string, ScheduledCall>();
     for (const call of calls) {
       // Blocks are compared instead of nonces, because a false nonce could exceed that of every later scheduling.

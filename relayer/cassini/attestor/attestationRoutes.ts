@@ -20,6 +20,7 @@ export interface AttestationRoutesDeps {
     readonly attestations: Pick<AttestationRepository, "bySigner" | "rotations">;
     readonly blocks: Pick<BlockRepository, "messages">;
     readonly retention: Pick<RetentionRepository, "prunedThrough">;
+    readonly isShared: boolean;
     onAttested(listener: () => void): () => void;
   };
   readonly lanes: readonly LaneEnds[];
@@ -71,6 +72,8 @@ export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }:
       () => store.attestations.bySigner(lane, signer, after, PAGE_LIMIT),
       waitMs,
       gone.signal,
+      // Another process's notification can be lost, and a signature that was collected from a peer has none.
+      store.isShared || signer !== undefined,
     );
     const pruned = await prunedField(store.retention, laneSeries(lane, "block"), after + 1n);
     return { attestations: toJson(attestations), ...pruned };

@@ -81,7 +81,7 @@ export class AttestationRepository {
    */
   async adopt(lane: LaneEnds, attestation: Attestation): Promise<boolean> {
     const { header, signature } = attestation;
-    return atomically(this.db, async (tx) => {
+    const isNew = await atomically(this.db, async (tx) => {
       if (await isPruned(tx, laneSeries(lane, "block"), header.sourceBlock)) return false;
       const id = await ensureLane(tx, lane);
       const row = headerRow(lane, id, header, false);
@@ -99,6 +99,8 @@ export class AttestationRepository {
         .executeTakeFirst();
       return (inserted.numInsertedOrUpdatedRows ?? 0n) > 0n;
     });
+    if (isNew) this.committed();
+    return isNew;
   }
 
   /**

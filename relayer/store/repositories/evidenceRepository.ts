@@ -200,6 +200,17 @@ export class EvidenceRepository {
     return numUpdatedRows > 0n;
   }
 
+  /** Returns true if there is neither a candidate nor any evidence. */
+  async isEmpty(): Promise<boolean> {
+    const row = await this.db
+      .selectFrom("evidence_candidates")
+      .select("signer")
+      .unionAll(this.db.selectFrom("evidence").select("validator as signer"))
+      .limit(1)
+      .executeTakeFirst();
+    return row === undefined;
+  }
+
   /** Returns all evidence, oldest first. There is at most one entry per validator. */
   async all(): Promise<readonly Evidence[]> {
     const rows = await this.db.selectFrom("evidence").selectAll().orderBy("found_at").orderBy("validator").execute();

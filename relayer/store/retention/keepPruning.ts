@@ -4,8 +4,9 @@ import { PERIOD_SECONDS } from "./retentionWindows";
 
 /** The pause between two steps, in which other work can write to the database. */
 const PAUSE_MS = 25;
-/** The number of poll intervals between two looks at the chain's time. */
+/** The number of poll intervals before the first look at the chain's time, and between two looks once a job has run. */
 const POLLS = 5;
+const IDLE_POLLS = 50;
 const MAX_BACKOFF_MS = 600_000;
 
 /** Deletes some rows, and returns true if it should be called again. */
@@ -29,7 +30,7 @@ export function keepPruning<Block extends Pick<VerifiedBlock, "timestamp">>(
 ): Promise<void> {
   let prunedIn: bigint | undefined;
   const round = async (): Promise<void> => {
-    await clock.sleep(POLLS * pollMs, signal);
+    await clock.sleep((prunedIn === undefined ? POLLS : IDLE_POLLS) * pollMs, signal);
     const block = await finalized(signal);
     if (block === undefined || block.timestamp / PERIOD_SECONDS === prunedIn) return;
     for (const step of await plan(block, signal)) {

@@ -2,10 +2,12 @@ import { expect } from "chai";
 import type { ChainAccess } from "../../../relayer/app/chainAccess";
 import { RelayerError } from "../../../runtime/errors";
 import { Metrics } from "../../../runtime/metrics/metrics";
-import { monitor, readinessChecks } from "../../../relayer/app/monitor";
-import type { ChainReader } from "../../../runtime/ports";
+import { checkStore, monitor, readinessChecks } from "../../../relayer/app/monitor";
+import type { ChainReader, FactReader, ViewWait } from "../../../runtime/ports";
 import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
+import { ManualClock } from "../../support/manualClock";
+import { changedRows } from "../../support/store/changedRows";
 import { twoChains } from "./twoChains";
 
 const SENDER = `0x${"5e".repeat(20)}`;
@@ -16,48 +18,51 @@ type Poll = { readonly sent: bigint; readonly executed: bigint };
 
 describe("Relayer monitor: metrics and readiness", () => {
   let store: Store;
+  let laneReads: number;
   beforeEach(async () => {
+    laneReads = 0;
     store = await Store.open({ sqlite: ":memory:" });
   });
   afterEach(() => store.close());
 
   const config = twoChains(() => ({ finalWithinSeconds: 60 }));
 
-  /** Runs the monitor for as many polls as `polls` has, and returns what it logs. */
+  /** Runs the monitor while the lane goes through `polls`, two seconds apart. Returns a reader of its metrics. */
   async function watch(
     polls: readonly Poll[],
     failing: { finality?: boolean; store?: boolean; finalSecondsAgo?: number } = {},
+    then?: (clock: ManualClock) => Promise<void>,
   ) {
     const metrics = new Metrics();
-    let at = 0;
     const stop = new AbortController();
-    const clock = {
-      now: () => START_MS + at * 2_000,
-      monotonic: () => at * 2_000,
-      sleep: async () => {
-        at += 1;
-        if (at >= polls.length) stop.abort();
-      },
-    };
-    const checked = failing.store === true ? () => Promise.reject(new Error("no disk")) : () => store.check();
-    const readiness = new Readiness(readinessChecks(config), clock, { store: checked });
+    const clock = new ManualClock(START_MS);
+    const check = () => (failing.store === true ? Promise.reject(new Error("no disk")) : store.check());
+    const conditions = { store: () => checkStore({ store: { check }, metrics, clock }) };
+    const readiness = new Readiness(readinessChecks(config), clock, conditions);
+    const lastChangeAt = (polls.length - 1) * 2_000;
     const lane = (remote: bigint): Promise<unknown> => {
-      const { sent, executed } = polls[at] as Poll;
+      const { sent, executed } = polls[Math.min(clock.monotonic(), lastChangeAt) / 2_000] as Poll;
       const isSource = remote === 31_338n;
+      laneReads += 1;
       return Promise.resolve({ outSeq: isSource ? sent : 0n, inSeq: isSource ? 0n : executed, ackSeq: 1n });
     };
     const access = {
       lane,
       announcedUrls: () => Promise.resolve([]),
     } as unknown as ChainAccess;
+    const finalSeconds = (): number =>
+      failing.finalSecondsAgo === undefined ? clock.now() / 1_000 : START_MS / 1_000 - failing.finalSecondsAgo;
     const reader = {
       finalized: () =>
         failing.finality === true
           ? Promise.reject(new RelayerError("ENDPOINT_UNAVAILABLE", "silent"))
-          : Promise.resolve({ number: 99n, timestamp: BigInt(START_MS / 1_000 - (failing.finalSecondsAgo ?? 0)) }),
-    } as unknown as ChainReader;
+          : Promise.resolve({ number: 99n, timestamp: BigInt(finalSeconds()) }),
+      untilStale: async ({ since }: ViewWait, signal: AbortSignal) => {
+        if (since >= lastChangeAt) await clock.sleep(3_600_000, signal);
+      },
+    } as unknown as ChainReader & FactReader;
     const both = <T>(value: T): ReadonlyMap<bigint, T> => new Map(config.chains.map(({ chainId }) => [chainId, value]));
-    await monitor(
+    const running = monitor(
       {
         config,
         metrics,
@@ -67,10 +72,14 @@ describe("Relayer monitor: metrics and readiness", () => {
         onPeers: () => undefined,
         readers: both(reader),
         access: both(access),
-        store: { check: checked, transactions: store.transactions },
+        store,
       },
       stop.signal,
     );
+    await clock.advance(lastChangeAt);
+    await then?.(clock);
+    stop.abort();
+    await running;
     const text = await metrics.registry.metrics();
     return (series: string): number => {
       const line = text.split("\n").find((each) => each.startsWith(`${series} `));
@@ -134,5 +143,31 @@ describe("Relayer monitor: metrics and readiness", () => {
   it("reports not ready and the store as down if the store cannot be written", async () => {
     const told = await watch([still, still], { store: true });
     expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([0, 0]);
+  });
+
+  it("writes twice a minute and reads no lane while nothing changes", async () => {
+    await watch([still, still], {}, async (clock) => {
+      const before = await changedRows(store);
+      laneReads = 0;
+      await clock.advance(300_000);
+      expect((await changedRows(store)) - before).to.equal(10);
+      expect(laneReads).to.equal(0);
+    });
+  });
+
+  it("notices within 30 seconds that the store has failed, and within two that it has recovered", async () => {
+    for (const [recoveredMs, expected] of [
+      [0, 0],
+      [2_000, 1],
+    ] as const) {
+      const failing = { store: false };
+      const told = await watch([still, still], failing, async (clock) => {
+        failing.store = true;
+        await clock.advance(30_000);
+        failing.store = false;
+        await clock.advance(recoveredMs);
+      });
+      expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([expected, expected]);
+    }
   });
 });

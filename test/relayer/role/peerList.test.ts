@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
 import { PeerList } from "../../../relayer/role/peerList";
 
@@ -16,5 +17,17 @@ describe("PeerList", () => {
     expect(present()).to.deep.equal([one, { publicUrl: "https://two", number: 3 }, more]);
     list.announce([]);
     expect(present()).to.deep.equal([one, more]);
+  });
+
+  it("ends a wait for a change only when the registered URLs differ", async () => {
+    const list = new PeerList({ api, peers, chains: [] });
+    const { signal } = new AbortController();
+    list.announce(["https://two"]);
+    await list.listed(signal);
+    const changed = list.untilChanged(signal).then(() => "changed");
+    list.announce(["https://two"]);
+    expect(await Promise.race([changed, nextTurn("waiting")])).to.equal("waiting");
+    list.announce([]);
+    expect(await changed).to.equal("changed");
   });
 });

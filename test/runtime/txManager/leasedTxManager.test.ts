@@ -8,12 +8,14 @@ import type { SenderLease, SenderLeases } from "../../../runtime/txManager/sende
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
 import { whileSending } from "../../../runtime/txManager/whileSending";
 import { RelayerError } from "../../../runtime/errors";
-import type { TransactionCall } from "../../../runtime/ports";
+import type { Clock, TransactionCall } from "../../../runtime/ports";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
 import { RemoteTxManager, txManagerCalls, type TxManagerCalls } from "../../../relayer/layer2/thread/remoteTxManager";
 import { Store } from "../../../relayer/store/store";
 import { collectGarbage } from "../../support/collectGarbage";
+import { ManualClock } from "../../support/manualClock";
 import { realClock } from "../../support/scenes/operators";
+import { changedRows } from "../../support/store/changedRows";
 import { testSigner } from "../../support/store/storeSamples";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
@@ -53,6 +55,9 @@ class PausedLeases implements SenderLeases {
   }
 }
 
+/** A second of a process is ten milliseconds on this clock, but not for the database. */
+const FAST_CLOCK: Clock = { ...realClock, sleep: (ms, signal) => realClock.sleep(ms / 100, signal) };
+
 /** One of two processes. */
 class Process {
   readonly events: LeaseEvent[] = [];
@@ -66,15 +71,14 @@ class Process {
   private readonly stopping = new AbortController();
   private readonly running: Promise<void>;
 
-  constructor(name: string, store: Store, roles = "deliverer", isAlone = false) {
+  constructor(name: string, store: Store, roles = "deliverer", isAlone = false, clock = FAST_CLOCK) {
     this.leases = new PausedLeases(store.leases);
     this.txManager = new LeasedTxManager({
       account: ACCOUNT,
       claimant: { holder: name, roles },
       leases: this.leases,
       isAlone,
-      // A second of a process is ten milliseconds here, but not for the database.
-      clock: { ...realClock, sleep: (ms, signal) => realClock.sleep(ms / 100, signal) },
+      clock,
       makeTxManager: (transactions) => this.makeTxManager(transactions),
       market: { prices: () => Promise.reject(new Error("nobody asks")) },
       observe: (event) => this.events.push(event),
@@ -138,8 +142,8 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     for (const store of stores) await store.close();
   });
 
-  function start(name: string, roles?: string, isAlone?: boolean): Process {
-    const process = new Process(name, stores[processes.length % 2] as Store, roles, isAlone);
+  function start(name: string, roles?: string, isAlone?: boolean, clock?: Clock): Process {
+    const process = new Process(name, stores[processes.length % 2] as Store, roles, isAlone, clock);
     processes.push(process);
     return process;
   }
@@ -280,6 +284,30 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     first.leases.isLost = false;
     await until("the first process finishes the transaction", () => first.finished.includes("a"));
     expect(first.kinds().filter((kind) => kind === "sending")).to.have.length(2);
+  });
+
+  it("writes nothing in an idle hour if it is alone, and can still send afterwards", async () => {
+    const clock = new ManualClock();
+    const alone = start("alone", "deliverer", true, clock);
+    await clock.advance(2_000);
+    const before = await changedRows(stores[0]!);
+    await clock.advance(3_600_000);
+    expect(await changedRows(stores[0]!)).to.equal(before);
+    await alone.txManager.submit(CALL, alone.signal);
+    expect(alone.sent).to.deep.equal(["a"]);
+    expect(alone.kinds()).to.deep.equal(["sending"]);
+  });
+
+  it("resumes a transaction that an outage has interrupted, even if it is alone and was idle", async () => {
+    const clock = new ManualClock();
+    const alone = start("alone", "deliverer", true, clock);
+    await clock.advance(60_000);
+    alone.leases.isLost = true;
+    await alone.txManager.submit(CALL, alone.signal);
+    await clock.advance(10_000);
+    alone.leases.isLost = false;
+    await clock.advance(2_000);
+    expect(alone.finished).to.deep.equal(["a"]);
   });
 
   it("raises an alert if the lease holder runs other relayer roles than this process does", async () => {
