@@ -11,7 +11,7 @@ import type { DeploymentOptions } from "../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
 import { LIVE_GAMES } from "../deploy/parameters/games";
-import { LOCAL_LANE_LIMITS, NO_FEES, type LaneFees } from "../deploy/parameters/lanes";
+import { LOCAL_LANE_LIMITS, NO_FEES, type LaneFees, type LaneLimits } from "../deploy/parameters/lanes";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { mined } from "../sdk/chain/mined";
 import { createIgnoredFolder } from "../sdk/store/gitIgnore";
@@ -82,6 +82,8 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly challengeSeconds?: number;
   /** The message fees of both lanes. Defaults to zero. */
   readonly laneFees?: LaneFees;
+  /** The limits of both lanes. Defaults to those of a local chain. */
+  readonly laneLimits?: LaneLimits;
   /** Changes the deployment parameters of each chain. By default, they are those of `localParameters`. */
   readonly adjust?: (parameters: DeploymentParameters) => DeploymentParameters;
   /** Settings that replace those of the standalone sequencer, as under `rollup.sequencer` in `relayer.yaml`. */
@@ -239,7 +241,18 @@ async function startProcesses(
 }
 
 async function deployBoth(
-  { directory, layer2, isFunded, apps, challengeSeconds, sitePort, laneFees, adjust, onProgress }: LocalNetworkOptions,
+  {
+    directory,
+    layer2,
+    isFunded,
+    apps,
+    challengeSeconds,
+    sitePort,
+    laneFees,
+    laneLimits,
+    adjust,
+    onProgress,
+  }: LocalNetworkOptions,
   home: ChainNode,
   remote: ChainNode,
   operators: readonly LocalOperator[],
@@ -290,7 +303,7 @@ async function deployBoth(
   const laneTo = async (deployment: Deployment, chainId: number): Promise<Parameters<typeof openLane>[1]> => ({
     chainId: BigInt(chainId),
     gateway: await deployment.gateway.getAddress(),
-    limits: LOCAL_LANE_LIMITS,
+    limits: laneLimits ?? LOCAL_LANE_LIMITS,
     fees: laneFees ?? NO_FEES,
   });
   await Promise.all([

@@ -23,6 +23,7 @@ export const COMMANDS = {
     layer2: [...HARDHAT, "tools/bench/layer2.ts"],
     failover: [...PLAIN, "tools/bench/failover.ts"],
     relay: [...PLAIN, "tools/bench/relay.ts"],
+    peers: [...PLAIN, "tools/bench/peers.ts"],
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
     indexer: [...PLAIN, "tools/bench/indexer.ts"],
     tables: [...PLAIN, "tools/bench/tables.ts"],

@@ -1,11 +1,10 @@
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { AbiCoder, Contract, ContractFactory, concat, hexlify, id, type InterfaceAbi } from "ethers";
 import { interoperableAddress } from "../../protocol/crosschain/message";
-import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../devnet/network";
-import { deployed, mined } from "../../sdk/chain/mined";
+import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../../devnet/network";
+import { mined } from "../../sdk/chain/mined";
 import { measureHeader } from "./relay/bscHeader";
+import { ATTRIBUTES, PAYLOAD, PER_TRANSACTION, deployMock, sendThrough } from "./relay/messages";
 import { percentile } from "../../devnet/traffic/observer";
 import { record } from "./record";
 
@@ -16,29 +15,10 @@ import { record } from "./record";
  */
 const MESSAGES = 2_000;
 const LOADS = 3;
-const PER_TRANSACTION = 50;
 const LOW_LOAD_MESSAGES = 30;
 const BLOCK_SECONDS = 0.45;
-const GAS_LIMIT = 30_000n;
 const TIMEOUT_MS = 120_000;
 const POLL_MS = 20;
-
-const payload = hexlify(Uint8Array.from({ length: 32 }, (_, index) => index + 1));
-const attributes = [
-  concat([id("gasLimit(uint256)").slice(0, 10), AbiCoder.defaultAbiCoder().encode(["uint256"], [GAS_LIMIT])]),
-];
-
-function artifact(name: string): { readonly abi: InterfaceAbi; readonly bytecode: string } {
-  const path = resolve(__dirname, `../../artifacts/contracts/mocks/${name}.sol/${name}.json`);
-  return JSON.parse(readFileSync(path, "utf8")) as { abi: InterfaceAbi; bytecode: string };
-}
-
-async function deployMock(chain: LocalChain, name: string): Promise<Contract> {
-  const { abi, bytecode } = artifact(name);
-  const contract = await new ContractFactory(abi, bytecode, chain.account(ACCOUNTS.alice)).deploy();
-  await deployed(contract);
-  return contract as Contract;
-}
 
 interface Load {
   readonly sent: number;
@@ -65,10 +45,7 @@ async function measureLoad(network: LocalNetwork, recipient: string): Promise<Lo
   const began = performance.now();
   const transactions = [];
   for (let sent = 0; sent < MESSAGES; sent += PER_TRANSACTION) {
-    const call = burst.getFunction("send");
-    transactions.push(
-      await call(await gateway.getAddress(), recipient, payload, attributes, PER_TRANSACTION, { gasLimit: 5_000_000n }),
-    );
+    transactions.push(await sendThrough(burst, home, recipient, PER_TRANSACTION));
   }
   for (const transaction of transactions) await mined(transaction);
   const sendSeconds = (performance.now() - began) / 1000;
@@ -116,7 +93,7 @@ async function measureLatency(network: LocalNetwork, recipient: string): Promise
   const inclusionMs = BLOCK_SECONDS * 1000;
   const samples: number[] = [];
   for (let count = 0; count < LOW_LOAD_MESSAGES; count++) {
-    const sent = await gateway.connect(home.account(ACCOUNTS.bob)).sendMessage(recipient, payload, attributes, {
+    const sent = await gateway.connect(home.account(ACCOUNTS.bob)).sendMessage(recipient, PAYLOAD, ATTRIBUTES, {
       gasLimit: 300_000n,
     });
     const receipt = await mined(sent);
