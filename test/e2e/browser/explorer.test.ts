@@ -404,7 +404,7 @@ describe("Web app: explorer", () => {
     await useWallet(page);
     await page.goto(`/explorer/messages/${id}`);
     await status("failed");
-    await see(page, "not a contract that accepts messages");
+    await see(page, "The recipient has no code on the target chain.");
     await page.locator("summary", { hasText: "Next command" }).click();
     await see(page, `qcp:retry --network custom --source localhost --id ${id}`);
     // Code that returns the selector, as a recipient must.
