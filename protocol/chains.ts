@@ -54,3 +54,9 @@ export function explorerUrlOf(chainId: bigint): string | undefined {
 
 /** Returns a chain's minimum gas price in wei, or 0 if the chain is unknown. */
 export const defaultMinGasPrice = (chainId: bigint): bigint => BSC.get(chainId)?.defaultMinGasPrice ?? 0n;
+
+/** The longest time for which an acknowledgment waits for others that can share its transaction. */
+export const LIVE_ACK_DELAY_MS = 60_000;
+
+/** Returns the default of a chain's `ackDelayMs`. Gas is free on local chains, so they do not wait long to save it. */
+export const defaultAckDelayMs = (chainId: bigint): number => (isLocalChain(chainId) ? 250 : LIVE_ACK_DELAY_MS);

@@ -90,6 +90,9 @@ chains:
     # Interval between polls for new contract events, in milliseconds. While there are no events, the finalized block
     # is read on every 20th poll, and at least every ten seconds.
     # pollMs: 450
+    # How long an acknowledgment to this chain may wait for others, in milliseconds. One that reports a failure does not
+    # wait. Defaults to 60000, which is also the maximum, and to 250 on local chains.
+    # ackDelayMs: 60000
     # Timeout of an RPC request, in milliseconds.
     # requestTimeoutMs: 5000
     # Maximum number of blocks in one eth_getLogs request. The relayer asks for fewer if a provider has a lower limit.

@@ -44,6 +44,8 @@ export interface LogPage {
  */
 export interface ChainReader {
   readonly chainId: bigint;
+  /** The measured time between two blocks, in milliseconds. Undefined if the reader does not poll the chain. */
+  readonly blockMs?: number | undefined;
   /**
    * Returns the latest finalized block, verified by validator votes on BSC and by a quorum of RPC endpoints elsewhere.
    * While no watched fact changes, the same block may be returned for up to 24 seconds.

@@ -24,6 +24,8 @@ export const MESSAGE_OVERHEAD_BYTES = 58;
  * The maximum number of messages in one delivery. It is also the number of bits in an acknowledgment's failure bitmap.
  */
 export const MAX_BATCH = 256;
+/** The maximum number of unacknowledged messages in a lane. */
+export const MAX_IN_FLIGHT = 2_048;
 
 export const DEFAULT_GAS_LIMIT = 200_000n;
 

@@ -1,6 +1,6 @@
 import { dirname, resolve } from "node:path";
 import type { z } from "zod";
-import { isBsc, isLocalChain, defaultMinGasPrice } from "../../protocol/chains";
+import { defaultAckDelayMs, isBsc, isLocalChain, defaultMinGasPrice } from "../../protocol/chains";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { ChainConfig, RelayerConfig, RollupConfig, SequencerConfig } from "../config/config";
 import type { KeySource } from "../../runtime/config/keystore";
@@ -87,6 +87,7 @@ export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig 
     ...rest,
     ...(given.quorumFallback && { votes: undefined }),
     forks: forksOf(given.chainId, given.forks),
+    ackDelayMs: given.ackDelayMs ?? defaultAckDelayMs(given.chainId),
     finalWithinSeconds: finalWithinSeconds ?? usualFinality(given.chainId),
     gateway: contracts.Gateway.address,
     startBlock: BigInt(contracts.Gateway.block),

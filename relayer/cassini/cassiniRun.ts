@@ -31,6 +31,8 @@ export interface CassiniChain {
   readonly startBlock: bigint;
   /** Poll interval of the chain. */
   readonly pollMs: number;
+  /** How long an acknowledgment to this chain may wait for others. By default, it does not wait. */
+  readonly ackDelayMs?: number;
   readonly limits?: DeliveryLimits;
   /** The address on this chain that receives the fees for delivering messages sent from this chain. */
   readonly payout: string;
@@ -59,26 +61,26 @@ export interface CassiniDeps {
 
 export interface CassiniOptions {
   readonly logAttempts: number;
+  /** The part of a turn to deliver that does not depend on the block time. See `turnMsOn`. */
   readonly staggerMs: number;
-  readonly ackDelayMs: number;
+  /** The part of the wait for a mined transaction that does not depend on the block time. See `resubmissionMsOn`. */
   readonly resubmissionTimeoutMs: number;
   readonly maxBackoffMs: number;
   /**
-   * The delay between consecutive validators' turns to send an epoch-related transaction. It should be longer than a
-   * transaction takes to be mined.
+   * Like `staggerMs`, for epoch-related transactions. No signature announces these, so validators may notice them a
+   * whole hint period and a `rotationMs` apart.
    */
   readonly rotationStaggerMs: number;
   /** The minimum time between two steps of a loop for epochs, and the poll interval for the list of peers. */
   readonly rotationMs: number;
 }
 
-const DEFAULT_OPTIONS: CassiniOptions = {
+export const DEFAULT_OPTIONS: CassiniOptions = {
   logAttempts: 4,
-  staggerMs: 1_000,
-  ackDelayMs: 250,
-  resubmissionTimeoutMs: 15_000,
+  staggerMs: 2_000,
+  resubmissionTimeoutMs: 10_000,
   maxBackoffMs: 5_000,
-  rotationStaggerMs: 5_000,
+  rotationStaggerMs: 9_000,
   rotationMs: 2_000,
 };
 

@@ -132,7 +132,13 @@ export class LaneLoops {
       clock,
       emit,
       operator: run.operatorOr(txManager.address),
-      options: { ...run.options, limits: target.limits ?? DEFAULT_LIMITS, payout: source.payout },
+      options: {
+        ...run.options,
+        limits: target.limits ?? DEFAULT_LIMITS,
+        payout: source.payout,
+        pollMs: target.pollMs,
+        ackDelayMs: target.ackDelayMs ?? 0,
+      },
     });
     const listener = run.attested.listen();
     const step = async (until: AbortSignal): Promise<void> => {

@@ -48,12 +48,13 @@ function depsOf(context: Context): CassiniDeps {
 
 function chainsOf({ config, readers, txManagers, signers }: Context): ReadonlyMap<bigint, CassiniChain> {
   return new Map(
-    config.chains.map(({ chainId, startBlock, pollMs, payout }) => {
+    config.chains.map(({ chainId, startBlock, pollMs, ackDelayMs, payout }) => {
       const txManager = txManagers.get(chainId);
       const chain = {
         reader: readers.get(chainId) as Reader,
         startBlock,
         pollMs,
+        ackDelayMs,
         ...(config.roles.deliverer && txManager !== undefined && { txManager }),
         payout: payout ?? txManager?.address ?? signers[0]?.address ?? ZeroAddress,
       };

@@ -33,6 +33,8 @@ export interface ChainConfig {
   readonly stateChannels: string | undefined;
   readonly startBlock: bigint;
   readonly pollMs: number;
+  /** How long an acknowledgment to this chain may wait for others that can share its transaction. */
+  readonly ackDelayMs: number;
   readonly requestTimeoutMs: number;
   /** Blocks per `eth_getLogs`. */
   readonly logRange: number;

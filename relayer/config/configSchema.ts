@@ -1,4 +1,5 @@
 import { parseUnits } from "ethers";
+import { LIVE_ACK_DELAY_MS } from "../../protocol/chains";
 import * as z from "zod";
 import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { cleanText } from "../../protocol/input/text";
@@ -114,6 +115,7 @@ const chain = z.strictObject({
   forks: forksSchema,
   quorumFallback: z.boolean("Expected true or false").default(false),
   pollMs: milliseconds(10, 60_000).default(450),
+  ackDelayMs: milliseconds(0, LIVE_ACK_DELAY_MS).optional(),
   requestTimeoutMs: milliseconds(100, 60_000).default(5_000),
   logRange: z.int("Expected a number of blocks").positive("Expected a number of blocks").default(1_000),
   minGasPriceGwei: gwei.optional(),

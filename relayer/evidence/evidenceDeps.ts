@@ -5,7 +5,10 @@ import type { Metrics } from "../../runtime/metrics/metrics";
 import type { BodyReader, ChainReader, Clock, FactReader, StateReader } from "../../runtime/ports";
 import type { Store } from "../store/store";
 
-export type EvidenceReader = Pick<ChainReader, "finalized" | "logs" | "call" | "cachedCall" | "estimateGas"> &
+export type EvidenceReader = Pick<
+  ChainReader,
+  "blockMs" | "finalized" | "logs" | "call" | "cachedCall" | "estimateGas"
+> &
   Pick<FactReader, "untilFinal"> &
   StateReader &
   BodyReader;

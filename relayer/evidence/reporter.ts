@@ -1,6 +1,7 @@
 import { ZeroAddress, keccak256 } from "ethers";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../protocol/abi/validatorRegistry";
 import type { Views } from "../../protocol/contractAbi";
+import { turnMsOn } from "../../runtime/chain/blockTime";
 import { decodeCallResult, revertOf } from "../../runtime/chain/callResult";
 import { ContractRevert } from "../../runtime/errors";
 import type { TransactionOutcome, TxManager } from "../../runtime/ports";
@@ -15,8 +16,8 @@ import type { Examiner } from "./examiner";
 import { encodeProof } from "./proofs";
 
 /**
- * The delay between consecutive relayers' turns. It covers the time for which one relayer may see an offense before
- * another does, plus the time that a transaction takes to be mined.
+ * The part of a turn that does not depend on the block time. It covers the time for which one relayer may see an offense
+ * before another does.
  */
 export const TURN_MS = 30_000;
 /** The seed of the pseudorandom order in which relayers take turns to pause the lanes. */
@@ -79,7 +80,8 @@ export class Reporter {
     const place = signers.includes(self)
       ? turnOf(seed, position, signers, self)
       : signers.length + turnOf(seed, position, [...signers, self], self);
-    return { next: since + place * TURN_MS, roundMs: (2 * signers.length + 1) * TURN_MS };
+    const turnMs = turnMsOn(this.home.reader, TURN_MS);
+    return { next: since + place * turnMs, roundMs: (2 * signers.length + 1) * turnMs };
   }
 
   private async report(evidence: Evidence, signal: AbortSignal): Promise<void> {

@@ -31,6 +31,7 @@ import type {
 } from "../ports";
 import { AgreedBlocks, type Finality } from "./finality/agreedBlocks";
 import { Agreement, endpointsFailed } from "./endpoints/agreement";
+import { BlockTime } from "./blockTime";
 import { BlockData } from "./blocks/blockData";
 import type { VerifiedHeader } from "./finality/verifyHeader";
 import { EndpointPool, countOperators, type Endpoint, type EndpointPoolOptions } from "./endpoints/endpointPool";
@@ -90,6 +91,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
   private readonly agreed: AgreedBlocks;
   private readonly final: FinalBlocks;
   private readonly heads: HeadReader | undefined;
+  private readonly blockTime: BlockTime | undefined;
   private readonly responses = new LRUCache<string, Promise<string>>({ max: CACHED_RESPONSES });
   private readonly proofs: StateProofs;
   private readonly calls: ProvenCalls | undefined;
@@ -124,13 +126,22 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
     this.logReader = new LogReader(this.pool, options.logRange ?? 5_000, (number, signal) =>
       this.headerAt(number, signal),
     );
+    this.blockTime = polling && new BlockTime(chainId, polling);
     this.heads = polling && new HeadReader(this.headSource(votes !== undefined), polling);
+  }
+
+  get blockMs(): number | undefined {
+    return this.blockTime?.milliseconds;
   }
 
   private headSource(isVoted: boolean): HeadSource {
     return {
       isVoted,
-      newest: () => this.final.newest(unaborted()),
+      newest: async () => {
+        const block = await this.final.newest(unaborted());
+        this.blockTime?.note(block);
+        return block;
+      },
       latestLogs: (address, from, turn) =>
         within(2 * this.pool.hedgeMs, unaborted(), (limited) =>
           this.logReader.latest({ address, topics: [] }, from, HINT_BYTES, limited, turn),

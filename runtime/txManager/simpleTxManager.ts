@@ -113,7 +113,9 @@ export class SimpleTxManager implements TxManager, GasMarket {
       this.assigning.runExclusive(() => this.assign(request, next, simulatedAt, signal)),
       signal,
     );
-    return this.waitFor(transaction.outcome, signal);
+    // If no other transaction can have used a nonce in the meantime, the first poll need not read it again.
+    const isAlone = this.open.size === 1 && transaction.row.nonce === next;
+    return this.waitFor(transaction.outcome, signal, isAlone ? next : undefined);
   }
 
   /** Returns what the account's next transaction is waiting for, or undefined if no transaction is open. */
@@ -187,10 +189,10 @@ export class SimpleTxManager implements TxManager, GasMarket {
   /**
    * Waits for a result while keeping the polling loop running. The loop runs only while at least one caller is waiting.
    */
-  private async waitFor<Result>(result: Promise<Result>, signal: AbortSignal): Promise<Result> {
+  private async waitFor<Result>(result: Promise<Result>, signal: AbortSignal, next?: bigint): Promise<Result> {
     signal.throwIfAborted();
     this.waiters += 1;
-    if (!this.pumping) void this.pump();
+    if (!this.pumping) void this.pump(next);
     try {
       return await orAborted(result, signal);
     } finally {
@@ -199,18 +201,21 @@ export class SimpleTxManager implements TxManager, GasMarket {
     }
   }
 
-  private async pump(): Promise<void> {
+  /** @param next The account's next nonce, if it has just been read. */
+  private async pump(next?: bigint): Promise<void> {
     const { clock, limits, observe } = this.deps;
+    let known = next;
     this.pumping = true;
     try {
       while (this.waiters > 0) {
         const stop = new AbortController();
         this.wake = () => stop.abort(new Error("no waiters left"));
         try {
-          if (this.open.size > 0) await this.poll(stop.signal);
+          if (this.open.size > 0) await this.poll(known ?? (await this.nonces.next(stop.signal)), stop.signal);
         } catch (error) {
           if (!stop.signal.aborted) observe({ kind: "poll_failed", reason: describeError(error) });
         }
+        known = undefined;
         await clock.sleep(limits.pollMs, stop.signal).catch(() => undefined);
       }
     } finally {
@@ -221,8 +226,7 @@ export class SimpleTxManager implements TxManager, GasMarket {
   }
 
   /** Settles mined transactions, and rebroadcasts or reprices the others as needed. */
-  private async poll(signal: AbortSignal): Promise<void> {
-    const next = await this.nonces.next(signal);
+  private async poll(next: bigint, signal: AbortSignal): Promise<void> {
     const all = this.byNonce();
     await Promise.all(all.filter(({ row }) => row.nonce < next).map((each) => this.settle(each, next, signal)));
     const waiting = all.filter(({ row }) => row.nonce >= next && this.open.has(row.key));

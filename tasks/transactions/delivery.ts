@@ -36,7 +36,8 @@ export async function requireArrived(session: Session, reclaim: string, id: stri
   const status = await session.waitFor("the transfer to arrive", poll(outcome, seconds));
   if (status === false) {
     throw new TaskError(
-      `The transfer has not arrived within ${seconds} s, but it still may. Check it with qcp:status.`,
+      `The transfer was not acknowledged within ${seconds} s. It may have arrived, because an acknowledgment can take ` +
+        "a minute longer. Check it with qcp:status.",
     );
   }
   if (status !== "succeeded") {

@@ -1,15 +1,17 @@
 import { messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { Header } from "../../../protocol/crosschain/header";
 import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
 import { ContractRevert } from "../../../runtime/errors";
 import type { ChainReader, Clock, TransactionOutcome, TxManager } from "../../../runtime/ports";
-import type { AttestedHeader } from "../../store/repositories/attestationRepository";
 import type { DeliveryRow } from "../../store/repositories/deliveryRepository";
 import { laneId } from "../../store/repositories/laneRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
+import { resubmissionMsOn, turnMsOn } from "../../../runtime/chain/blockTime";
 import { decodeCallResult, revertName } from "../../../runtime/chain/callResult";
 import { targetOf } from "../lane";
+import { AcknowledgmentAges, areUrgent } from "./acknowledgments";
 import {
   batchesOf,
   bringsForward,
@@ -23,20 +25,19 @@ import {
   type ProvenHeader,
 } from "./deliveryPlan";
 import type { SignerSets } from "../signerSets";
-import { readTarget, type TargetView } from "./targetView";
+import { KnownTarget, stateKey, type TargetView } from "./targetView";
 
 export interface DelivererOptions {
   readonly limits: DeliveryLimits;
   /** Address on the source chain that receives delivery fees. */
   readonly payout: string;
-  /** The delay between consecutive validators' turns to deliver. */
+  /** The part of a turn that does not depend on the target's block time. */
   readonly staggerMs: number;
-  /**
-   * How long to delay a delivery that contains only acknowledgments, in case messages arrive that can share its
-   * transaction.
-   */
+  /** The poll interval of the target chain. */
+  readonly pollMs: number;
+  /** How long an acknowledgment may wait for messages or other acknowledgments that can share its transaction. */
   readonly ackDelayMs: number;
-  /** How long to wait for a mined delivery to appear in the target's state before sending it again. */
+  /** How long to wait for a mined delivery to appear in the target's state, in addition to some of its blocks. */
   readonly resubmissionTimeoutMs: number;
 }
 
@@ -57,6 +58,19 @@ interface Plan extends ProvenHeader {
   readonly results: number;
 }
 
+/** What a deliverer finds for one view of the target. */
+interface Outlook {
+  /** The lane headers that can be delivered, newest first. */
+  readonly proven: readonly ProvenHeader[];
+  /** The time until this validator's turn, or until its next step if the turns have not begun. */
+  readonly waitMs: number;
+  /**
+   * True if the turns have begun, and another validator's delivery may leave something behind. The turns then start
+   * over in a new order, which all validators must notice at the same time.
+   */
+  readonly isBusy: boolean;
+}
+
 /**
  * Delivers a lane's messages and acknowledgments to the target gateway, using lane headers that a quorum of validators
  * has signed.
@@ -65,12 +79,14 @@ interface Plan extends ProvenHeader {
  * target executes each message only once, no matter how often it is delivered.
  */
 export class Deliverer {
+  /** The monotonic time at which the turns for the target's state `at` began. */
   private since: { readonly at: string; readonly time: number } | undefined;
+  private readonly target: KnownTarget;
+  private readonly ages = new AcknowledgmentAges();
+  private hasLooked = false;
   private readonly rejectedEpochs = new Map<bigint, number>();
   private sweptAt: string | undefined;
   private settledBlock = 0n;
-  /** True if the last step found no header to deliver. */
-  private isIdle = false;
   /**
    * The numbers of planned deliveries that reverted in simulation (`rejections`) or ran out of gas there (`failures`)
    * while the target was in state `at`.
@@ -90,7 +106,9 @@ export class Deliverer {
       readonly operator: Participant;
       readonly options: DelivererOptions;
     },
-  ) {}
+  ) {
+    this.target = new KnownTarget(lane, deps.target, deps.clock, () => this.resubmissionMs);
+  }
 
   /**
    * Makes one delivery if there is something to deliver and it is this validator's turn.
@@ -98,51 +116,102 @@ export class Deliverer {
    * the lane.
    */
   async step(signal: AbortSignal): Promise<number | undefined> {
-    const { clock, store, options } = this.deps;
-    const { isIdle: isCached } = this;
-    const view = await readTarget(this.lane, this.deps.target, signal, isCached ? "cachedCall" : "call");
-    const at = `${view.inSeq}:${view.ackSeq}`;
-    if (this.sweptAt !== at) {
-      await this.sweep(view);
-      // Headers that the target has processed are not read again.
-      this.settledBlock = (await store.blocks.lastPassed(this.lane, view.inSeq, view.ackSeq)) ?? 0n;
-      this.sweptAt = at;
-      for (const [epoch, until] of this.rejectedEpochs) {
-        if (until <= clock.monotonic()) this.rejectedEpochs.delete(epoch);
-      }
+    const { target } = this;
+    const { pollMs } = this.deps.options;
+    let outlook = await this.look(await target.known(signal), signal);
+    if (outlook.waitMs <= 0 || (outlook.isBusy && target.ageMs >= pollMs)) {
+      // A delivery is never planned from cached state.
+      const view = await target.fresh(signal);
+      outlook = await this.look(view, signal);
+      if (outlook.waitMs <= 0) return this.deliver(view, outlook.proven, signal);
     }
-    if (view.paused) {
-      this.isIdle = true;
-      return undefined;
+    const pollInMs = outlook.isBusy ? Math.max(1, pollMs - target.ageMs) : Infinity;
+    const dueMs = Math.min(outlook.waitMs, pollInMs, target.overridesForMs ?? Infinity);
+    return dueMs === Infinity ? undefined : dueMs;
+  }
+
+  private get turnMs(): number {
+    return turnMsOn(this.deps.target, this.deps.options.staggerMs);
+  }
+
+  private get resubmissionMs(): number {
+    return resubmissionMsOn(this.deps.target, this.deps.options.resubmissionTimeoutMs);
+  }
+
+  private async look(view: TargetView, signal: AbortSignal): Promise<Outlook> {
+    const { clock, sets, operator, options } = this.deps;
+    const at = stateKey(view);
+    await this.advanceTo(view);
+    for (const [epoch, until] of this.rejectedEpochs) {
+      if (until <= clock.monotonic()) this.rejectedEpochs.delete(epoch);
     }
-    const attested = await store.attestations.attested(this.lane, this.settledBlock, HEADERS_PER_STEP);
-    const candidates = attested.filter(({ header }) => bringsForward(view, header));
-    this.isIdle = candidates.length === 0;
-    // Never plan a delivery from cached state. Repeat the step with a fresh read instead.
-    if (isCached && !this.isIdle) return this.step(signal);
-    const proven = await this.prove(view, candidates, signal);
-    const [newest] = proven;
-    if (newest === undefined) {
+    const proven = view.paused ? [] : await this.prove(view, signal);
+    const header = proven[0]?.header;
+    // Acknowledgments from before a restart may already have waited long enough.
+    const seenAt = this.hasLooked ? clock.monotonic() : -Infinity;
+    const waitingSince = this.ages.note(view.ackSeq, header?.ackSeq ?? 0n, seenAt);
+    this.hasLooked = true;
+    if (header === undefined) {
       this.since = undefined;
-      return undefined;
+      return { proven, waitMs: this.untilEpochRetry(), isBusy: false };
     }
     // The turn depends on the target's state, not on the header, so that new headers do not change the order.
-    if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
-    const set = await this.deps.sets.of(targetOf(this.lane), newest.header.epoch, signal);
-    const turn = turnOf(laneId(this.lane), view, set, this.deps.operator);
-    const ackOnly = newest.header.toSeq === view.inSeq;
-    const wait = this.since.time + turn * options.staggerMs + (ackOnly ? options.ackDelayMs : 0) - clock.monotonic();
-    if (wait > 0) return wait;
+    if (this.since?.at !== at) {
+      const waitMs = waitingSince + options.ackDelayMs - clock.monotonic();
+      if (waitMs > 0 && (await this.mayWait(view, header, signal))) return { proven, waitMs, isBusy: false };
+      this.since = { at, time: clock.monotonic() };
+    }
+    const { time } = this.since;
+    const set = await sets.of(targetOf(this.lane), header.epoch, signal);
+    const turn = turnOf(laneId(this.lane), view, set, operator);
+    const waitMs = time + turn * this.turnMs - clock.monotonic();
+    const items = header.toSeq - view.inSeq + (header.ackSeq - view.ackSeq);
+    return { proven, waitMs, isBusy: items > 1n };
+  }
+
+  private async advanceTo(view: TargetView): Promise<void> {
+    const at = stateKey(view);
+    if (this.sweptAt === at) return;
+    await this.sweep(view);
+    // Headers that the target has processed are not read again.
+    this.settledBlock = (await this.deps.store.blocks.lastPassed(this.lane, view.inSeq, view.ackSeq)) ?? 0n;
+    this.sweptAt = at;
+  }
+
+  /** Returns the time until a rejected epoch is tried again, or infinity if none is rejected. */
+  private untilEpochRetry(): number {
+    const now = this.deps.clock.monotonic();
+    const waits = [...this.rejectedEpochs.values()].map((until) => Math.max(1, until - now));
+    return Math.min(...waits);
+  }
+
+  /** Returns true if the header brings only acknowledgments, and nothing depends on them. */
+  private async mayWait(view: TargetView, header: Header, signal: AbortSignal): Promise<boolean> {
+    if (header.toSeq > view.inSeq) return false;
+    const { store, clock, options } = this.deps;
+    return !areUrgent({
+      results: await store.blocks.results(this.lane, view.ackSeq, header.ackSeq),
+      maxResults: options.limits.maxResults,
+      inFlight: view.outSeq - view.ackSeq,
+      validForMs: 1_000 * Number(await this.validUntil(header.epoch, signal)) - clock.now(),
+    });
+  }
+
+  /** @returns The number of milliseconds until the next step. */
+  private async deliver(view: TargetView, proven: readonly ProvenHeader[], signal: AbortSignal): Promise<number> {
+    const { store } = this.deps;
+    const at = stateKey(view);
     const before = await store.deliveries.plannedOn(this.lane, view);
     const waitMs = await this.followUp(before, signal);
-    if (waitMs !== undefined) return waitMs;
+    // An endpoint that lags behind a mined delivery may catch up at any time.
+    if (waitMs !== undefined) return Math.min(waitMs, this.turnMs);
     if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0, failures: 0 };
     const rejections = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.rejections;
     // Only a transaction that was mined can have run out of gas. One that a node rejected needs no higher gas limit.
     const reverted = before.filter((row) => row.status === "failed" && row.transactionHash !== undefined);
     const failures = reverted.length + this.rehearsed.failures;
     const plan = await this.plan(view, proven, { attempt: before.length, rejections, failures });
-    if (plan === undefined) return undefined;
+    if (plan === undefined) return this.resubmissionMs;
     await this.send(view, plan, signal);
     return 0;
   }
@@ -153,19 +222,20 @@ export class Deliverer {
    * @returns The number of milliseconds until the next step, or undefined if a new delivery may be planned.
    */
   private async followUp(before: readonly DeliveryRow[], signal: AbortSignal): Promise<number | undefined> {
-    const { store, txManager, clock, options } = this.deps;
+    const { store, txManager, clock } = this.deps;
+    const { resubmissionMs } = this;
     for (const { key, settledAt, transactionHash } of before.toReversed()) {
       if (settledAt !== undefined) {
         const age = clock.now() - settledAt;
         // Use the absolute age, because the system clock may have been set back since.
-        const isFresh = Math.abs(age) < options.resubmissionTimeoutMs;
-        if (transactionHash !== undefined && isFresh) return options.resubmissionTimeoutMs - age;
+        const isFresh = Math.abs(age) < resubmissionMs;
+        if (transactionHash !== undefined && isFresh) return resubmissionMs - age;
         continue;
       }
       const row = await store.transactions.find({ ...this.account, key });
       if (row?.outcome !== undefined) {
         await this.settleDelivery(key, row.outcome);
-        return options.resubmissionTimeoutMs;
+        return resubmissionMs;
       }
       if (row === undefined || row.status === "abandoned") continue;
       const { to, data, gasLimit } = row;
@@ -179,20 +249,22 @@ export class Deliverer {
     return { chainId: this.lane.targetChainId, sender: this.deps.txManager.address };
   }
 
-  private async prove(
-    view: TargetView,
-    candidates: readonly AttestedHeader[],
-    signal: AbortSignal,
-  ): Promise<readonly ProvenHeader[]> {
+  private async prove(view: TargetView, signal: AbortSignal): Promise<readonly ProvenHeader[]> {
+    const attested = await this.deps.store.attestations.attested(this.lane, this.settledBlock, HEADERS_PER_STEP);
+    const candidates = attested.filter(({ header }) => bringsForward(view, header));
     const sets = new Map<bigint, readonly string[]>();
     for (const epoch of new Set(candidates.map(({ header }) => header.epoch))) {
-      if ((this.rejectedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
-      const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
-      const data = await this.deps.target.call(this.lane.targetGateway, call, signal);
-      if (decodeCallResult(GATEWAY, "epochValidUntil", data) === 0n) continue;
+      if (this.rejectedEpochs.has(epoch) || (await this.validUntil(epoch, signal)) === 0n) continue;
       sets.set(epoch, await this.deps.sets.of(targetOf(this.lane), epoch, signal));
     }
     return provenHeaders(view, candidates, sets);
+  }
+
+  /** Returns the Unix time until which the target accepts an epoch, or 0. The simulation checks it again. */
+  private async validUntil(epoch: bigint, signal: AbortSignal): Promise<bigint> {
+    const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
+    const data = await this.deps.target.cachedCall(this.lane.targetGateway, call, signal);
+    return decodeCallResult(GATEWAY, "epochValidUntil", data);
   }
 
   /** Returns the lane's hash chain head after the last message that the target executed. */

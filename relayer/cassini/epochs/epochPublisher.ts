@@ -9,6 +9,7 @@ import type { Emit } from "../cassiniEvents";
 import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
+import { resubmissionMsOn, turnMsOn } from "../../../runtime/chain/blockTime";
 import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
 import { msUntil } from "../chainTime";
 import type { SignerSets } from "../signerSets";
@@ -59,14 +60,15 @@ export class EpochPublisher {
   }
 
   private async takeTurn(latest: bigint, signal: AbortSignal): Promise<void> {
-    const { clock, staggerMs, resubmissionTimeoutMs } = this.deps;
+    const { clock, reader, staggerMs, resubmissionTimeoutMs } = this.deps;
+    const timeoutMs = resubmissionMsOn(reader, resubmissionTimeoutMs);
     // After a successful publication, the RPC endpoint may lag or a reorg may have undone it. Wait before retrying.
-    if (this.published?.after === latest && clock.monotonic() < this.published.time + resubmissionTimeoutMs) return;
+    if (this.published?.after === latest && clock.monotonic() < this.published.time + timeoutMs) return;
     const standby = await this.nextActiveSetCandidate(latest, signal);
     const at = `${latest}:${standby ?? ""}`;
     if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
     const turn = await this.turn(latest, signal);
-    if (clock.monotonic() < this.since.time + turn * staggerMs) return;
+    if (clock.monotonic() < this.since.time + turn * turnMsOn(reader, staggerMs)) return;
     if (standby === undefined) await this.publish(latest, signal);
     else await this.enterActiveSet(latest, standby, signal);
   }

@@ -11,6 +11,7 @@ import { submitAttempt } from "../../store/submitAttempt";
 import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
+import { turnMsOn } from "../../../runtime/chain/blockTime";
 import { contractError, revertOf } from "../../../runtime/chain/callResult";
 import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
@@ -185,7 +186,7 @@ export class RotationRelay {
     if (await this.isClosed(at, signal)) return;
     if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
     const turn = turnOf(ROTATION_TURN, { inSeq: this.target.chainId, ackSeq: current }, set, operator);
-    if (clock.monotonic() < this.since.time + turn * staggerMs) return;
+    if (clock.monotonic() < this.since.time + turn * turnMsOn(reader, staggerMs)) return;
 
     const to = this.target.gateway;
     const data = GATEWAY.encodeFunctionData("rotate", [rotation, proof.signers, proof.signatures]);

@@ -11,6 +11,7 @@ import { submitAttempt } from "../../store/submitAttempt";
 import type { Emit, LivenessCall } from "../cassiniEvents";
 import { LIVENESS, type LivenessAbi } from "../../../protocol/abi/liveness";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
+import { turnMsOn } from "../../../runtime/chain/blockTime";
 import { decodeCallResult, revertName, revertOf, type RevertName } from "../../../runtime/chain/callResult";
 import { msUntil } from "../chainTime";
 import { turnOf, type Participant } from "../deliverer/deliveryPlan";
@@ -104,13 +105,13 @@ export class LivenessKeeper {
 
     /** Validators take turns to send each transaction, counting from when they first see that it is due. */
     const isTurn = (what: LivenessCall, subject: bigint, places = 0): boolean => {
-      const { clock, operator, staggerMs } = this.deps;
+      const { clock, reader, operator, staggerMs } = this.deps;
       // The `openCheck` timer carries over between slots, because a short slot may end before any validator's turn.
       const key = what === "openCheck" ? what : `${what}:${subject}`;
       const since = before.get(key) ?? clock.monotonic();
       this.due.set(key, since);
       const turn = turnOf(LIVENESS_TURN, { inSeq: this.target.chainId, ackSeq: subject }, set, operator);
-      return clock.monotonic() >= since + (turn + places) * staggerMs;
+      return clock.monotonic() >= since + (turn + places) * turnMsOn(reader, staggerMs);
     };
     await this.addMissing(period * this.slots, slot, isTurn, signal);
     await this.open(slot, epoch, set, isTurn, signal);

@@ -2,6 +2,7 @@ import { concat, keccak256 } from "ethers";
 import type { Certificate, RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { quorumProof } from "../../../protocol/crosschain/quorum";
 import { whileSending } from "../../../runtime/txManager/whileSending";
+import { turnMsOn } from "../../../runtime/chain/blockTime";
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainReader, Clock, TxManager } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
@@ -16,10 +17,10 @@ import type { RollupAt, RollupView } from "../contract/rollupView";
 import { sendOnce } from "../contract/sendOnce";
 
 /**
- * The delay between consecutive validators' turns to submit a certificate. It is longer than a transaction takes to be
- * mined.
+ * The part of a turn to submit a certificate that does not depend on the block time. Validators may notice a batch a
+ * whole hint period and a poll apart.
  */
-const STAGGER_MS = 5_000;
+const STAGGER_MS = 9_000;
 /**
  * The maximum number of batches tracked as awaiting a certificate, which equals the page size of a peer's response.
  * Older batches can be ignored, because a certificate also covers all earlier batches.
@@ -46,9 +47,9 @@ export interface CertifierKey {
  * Run `step` and `submit` in separate loops. They use different keys, and either one can be unavailable.
  */
 export class Certifier {
-  /** The pending batches that have already been signed, as `hash:epoch` keys. */
   /** True if the last attempt to submit found too few signatures for the newest pending batch. */
   lacksQuorum = false;
+  /** The pending batches that have already been signed, as `hash:epoch` keys. */
   private signed = new Set<string>();
   /** Highest batch known to be certified on chain. */
   private certifiedTo = -1n;
@@ -65,7 +66,7 @@ export class Certifier {
       readonly signers?: readonly CertifierKey[];
       /** Absent if this process does not send. */
       readonly txManager?: TxManager;
-      readonly reader: Pick<ChainReader, "estimateGas">;
+      readonly reader: Pick<ChainReader, "estimateGas" | "blockMs">;
       readonly store: Layer2Store;
       readonly clock: Pick<Clock, "monotonic">;
       readonly emit: EmitRollup;
@@ -184,13 +185,13 @@ export class Certifier {
    * and an offline validator delays the submission by one turn.
    */
   private isTurn(hash: string, { signers }: CertifierSet): boolean {
-    const { txManager, clock } = this.deps;
+    const { txManager, clock, reader, staggerMs = STAGGER_MS } = this.deps;
     const now = clock.monotonic();
     if (this.turn?.hash !== hash) this.turn = { hash, since: now };
     const order = [...signers].sort((a, b) => (rankOf(hash, a) < rankOf(hash, b) ? -1 : 1));
     const place = order.indexOf(this.keyIn(signers)?.address ?? txManager?.address ?? "");
     const turns = place < 0 ? order.length : place;
-    return now - this.turn.since >= turns * (this.deps.staggerMs ?? STAGGER_MS);
+    return now - this.turn.since >= turns * turnMsOn(reader, staggerMs);
   }
 }
 

@@ -3,9 +3,11 @@ import { packError, type PackedError } from "../../../runtime/threads/packedErro
 import type { GasMarket, TxManager } from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import { BlockData } from "../../../runtime/chain/blocks/blockData";
+import { BlockTime } from "../../../runtime/chain/blockTime";
 import { EndpointPool, type Endpoint } from "../../../runtime/chain/endpoints/endpointPool";
 import { median } from "../../../runtime/chain/endpoints/median";
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
+import { systemClock } from "../../../runtime/systemClock";
 import type { CertifierKey } from "../certifier/certifier";
 import type { EmitRollup } from "../follower/followerEvents";
 import { ROLLUP_PRUNING, ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
@@ -39,10 +41,19 @@ export function threadPorts(link: Link, { chain, signers, sender }: Layer2Settin
   const { chainId, endpoints, requestTimeoutMs: timeoutMs } = chain;
   const pool = new EndpointPool({ chainId, endpoints, timeoutMs, observe: (got) => link.tell("endpointEvent", got) });
   const data = new BlockData(chainId, pool);
+  const blockTime = new BlockTime(chainId, { pollMs: chain.pollMs, clock: systemClock });
   return {
     reader: {
       chainId,
       ...remote(link, READS),
+      get blockMs() {
+        return blockTime.milliseconds;
+      },
+      finalized: async (signal) => {
+        const block = await link.ask("finalized", signal);
+        blockTime.note(block);
+        return block;
+      },
       fromBody: data.fromBody.bind(data),
       fromBlobs: data.fromBlobs.bind(data),
     },

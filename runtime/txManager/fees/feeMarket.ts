@@ -112,15 +112,16 @@ function medianOf(responses: readonly ChainPrices[]): ChainPrices {
 }
 
 async function pricesOf(endpoint: Endpoint, signal: AbortSignal): Promise<ChainPrices> {
-  const [block, price, tip] = await Promise.all([
+  const [block, price] = await Promise.all([
     endpoint.ask("eth_getBlockByNumber", ["latest", false], signal),
     endpoint.ask("eth_gasPrice", [], signal),
-    // Some nodes do not support this method.
-    endpoint.ask("eth_maxPriorityFeePerGas", [], signal).catch(() => undefined),
   ]);
   const { baseFeePerGas, excessBlobGas } = fields(block, "block");
   const baseFee = (baseFeePerGas ?? null) === null ? 0n : quantity(baseFeePerGas, "base fee");
   const gasPrice = quantity(price, "gas price");
+  // Without a base fee, as on BSC, the gas price is all that counts. Some nodes do not support this method.
+  const asking = baseFee === 0n ? undefined : endpoint.ask("eth_maxPriorityFeePerGas", [], signal);
+  const tip = await asking?.catch(() => undefined);
   const above = gasPrice > baseFee ? gasPrice - baseFee : 0n;
   const priorityFee = tip === undefined ? above : quantity(tip, "priority fee");
   return { baseFee, gasPrice, priorityFee, takesBlobs: (excessBlobGas ?? null) !== null };

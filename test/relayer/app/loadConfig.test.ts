@@ -732,6 +732,14 @@ describe("relayer configuration", () => {
     expect(parsed(document).chains[0]?.minGasPrice).to.equal(300_000_000n);
   });
 
+  it("lets acknowledgments wait a minute on a live chain and 250 ms on a local one, unless ackDelayMs is set", () => {
+    const document = minimal();
+    live(document, NAMED, { deployment: writeDeploymentFile(97) });
+    expect(parsed(document).chains.map(({ ackDelayMs }) => ackDelayMs)).to.deep.equal([60_000, 250]);
+    document.chains[0]!.ackDelayMs = 0;
+    expect(parsed(document).chains[0]?.ackDelayMs).to.equal(0);
+  });
+
   it("computes the RPC quorum from the number of providers, not the number of URLs", () => {
     const document = minimal();
     const third = { url: "https://other.two.net", operator: "two" };

@@ -71,7 +71,14 @@ describe("Deliverer: taking over from another process of the same operator", () 
       clock: realClock,
       emit: () => undefined,
       operator: walletOf("alice").address,
-      options: { limits: DEFAULT_LIMITS, payout: SENDER, staggerMs: 0, ackDelayMs: 0, resubmissionTimeoutMs },
+      options: {
+        limits: DEFAULT_LIMITS,
+        payout: SENDER,
+        staggerMs: 1_000,
+        pollMs: 0,
+        ackDelayMs: 0,
+        resubmissionTimeoutMs,
+      },
     });
   }
 

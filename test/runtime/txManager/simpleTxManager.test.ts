@@ -86,6 +86,14 @@ describe("SimpleTxManager", () => {
     expect(others).to.be.empty;
   });
 
+  it("reads the nonce once before a transaction is mined and once after, and no tip if there is no base fee", async () => {
+    const methods = ["eth_getTransactionCount", "eth_maxPriorityFeePerGas", "eth_getTransactionReceipt"];
+    endpoint.set({ kind: "says", method: "eth_getBlockByNumber", result: { baseFeePerGas: "0x0" } });
+    endpoint.calls.clear();
+    await txManager().submit(request("a"), signal);
+    expect(methods.map((method) => endpoint.count(method))).to.deep.equal([2, 0, 1]);
+  });
+
   it("sends only one transaction per idempotency key, even if it is submitted concurrently or after a restart [CHAIN-5]", async () => {
     const first = txManager();
     const outcomes = await Promise.all([1, 2, 3].map(() => first.submit(request("a"), signal)));

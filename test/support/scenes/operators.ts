@@ -117,7 +117,6 @@ export class Operator {
         emit,
         options: {
           staggerMs: 100,
-          ackDelayMs: 0,
           rotationMs: 200,
           maxBackoffMs: 200,
           resubmissionTimeoutMs: 2_000,

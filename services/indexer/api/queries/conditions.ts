@@ -1,3 +1,4 @@
+import { MAX_IN_FLIGHT } from "../../../../protocol/crosschain/message";
 import type {
   Condition,
   IndexedBatch,
@@ -13,7 +14,7 @@ const DAY = 86_400;
 /** Thresholds in seconds, after which each kind of activity is reported as late. */
 const LATE = { indexer: 30, chain: 30 * MINUTE, message: 5 * MINUTE, queue: 15 * MINUTE, batch: 10 * MINUTE } as const;
 /** Three quarters of the messages that a lane may have in flight. */
-const NEARLY_FULL = 1_536;
+const NEARLY_FULL = 0.75 * MAX_IN_FLIGHT;
 const LEVELS = ["halted", "late", "low", "notice"];
 
 /**

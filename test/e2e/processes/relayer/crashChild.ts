@@ -174,6 +174,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
         limits: DEFAULT_LIMITS,
         payout: account.address,
         staggerMs: 0,
+        pollMs: 0,
         ackDelayMs: 0,
         resubmissionTimeoutMs: 0,
       },
