@@ -87,8 +87,8 @@ chains:
     # Stops verifying BSC's votes, and trusts a quorum of RPC providers as on other chains. Use this only while a hard
     # fork keeps the light client from working. It requires two providers, or only your own nodes.
     # quorumFallback: false
-    # Interval between polls for new contract events, in milliseconds. While there are no events, the finalized block
-    # is read on every 20th poll, and at least every ten seconds.
+    # Shortest interval between two reads of the chain, in milliseconds. Set it to about the chain's block time. A
+    # validator looks for new contract events on every 12th poll, and at least every 5.4 seconds.
     # pollMs: 450
     # How long an acknowledgment to this chain may wait for others, in milliseconds. One that reports a failure does not
     # wait. Defaults to 60000, which is also the maximum, and to 250 on local chains.
@@ -121,7 +121,7 @@ chains:
 
 # Settings of the layer 2 roles, such as the certifier and the challenger.
 # rollup:
-#   # Interval between polls of the rollup contract, in milliseconds.
+#   # Shortest interval between two reads of the rollup contract, in milliseconds.
 #   pollMs: 2000
 #   # Directory of the re-executed layer 2 state. Each process needs its own. You can delete it while the process is
 #   # stopped, because the state is rebuilt at the next start.

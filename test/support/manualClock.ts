@@ -23,14 +23,18 @@ export class ManualClock implements Clock {
 
   sleep(milliseconds: number, signal: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
-      const abort = (): void => reject(signal.reason);
+      const abort = (): void => {
+        this.sleepers.delete(sleeper);
+        reject(signal.reason);
+      };
       const wake = (): void => {
         signal.removeEventListener("abort", abort);
         resolve();
       };
+      const sleeper = { until: this.elapsed + milliseconds, wake };
       if (signal.aborted) return abort();
       signal.addEventListener("abort", abort);
-      this.sleepers.add({ until: this.elapsed + milliseconds, wake });
+      this.sleepers.add(sleeper);
     });
   }
 

@@ -194,8 +194,9 @@ export class HeadReader implements FactReader {
 
   private async sweep(block: VerifiedBlock): Promise<void> {
     const facts = this.options.facts();
-    const awaited = contractsOf(facts.filter(({ name }) => this.intervals.has(name)));
-    const proofs = [...new Set([...awaited, ...this.views.contracts])].map(async (contract) => {
+    // Whoever polls `newest` reads every block anyway, and needs no proof of a change.
+    const relied = facts.filter(({ name, views }) => views !== undefined || this.intervals.has(name));
+    const proofs = contractsOf(relied).map(async (contract) => {
       // Without a proof, the contract counts as changed.
       const root = await this.source.storageRoot(contract, block).catch(() => undefined);
       this.changes.addRoot(contract, block.number, root);

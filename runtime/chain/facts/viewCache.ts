@@ -38,11 +38,6 @@ export class ViewCache {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
-  /** The contracts of which a fact is cached. */
-  get contracts(): readonly string[] {
-    return [...this.entries.values()].flatMap(({ address, fact }) => (fact === undefined ? [] : [address]));
-  }
-
   get(to: string, data: string, ask: Ask): Promise<string> {
     const address = to.toLowerCase();
     const key = `${address} ${data}`;

@@ -19,7 +19,7 @@ const CACHED_VALUES = 2_048;
 /** Reads account state and verifies it with Merkle proofs (EIP-1186), so the data can come from any RPC endpoint. */
 export class StateProofs {
   private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED_CODES });
-  /** Accounts by state root and address, and values by storage root and slot. A root fixes everything below it. */
+  /** Accounts by block hash and address, and values by storage root and slot. Each hash fixes everything below it. */
   private readonly accounts = new LRUCache<string, ProvenAccount>({ max: CACHED_ACCOUNTS });
   private readonly values = new LRUCache<string, bigint>({ max: CACHED_VALUES });
 
@@ -44,7 +44,7 @@ export class StateProofs {
     block: VerifiedBlock,
     signal: AbortSignal,
   ): Promise<ProvenAccount> {
-    const key = `${block.stateRoot} ${account.toLowerCase()}`;
+    const key = `${block.hash} ${account.toLowerCase()}`;
     const known = this.accounts.get(key);
     const values = slots.map((slot) => known && this.values.get(`${known.storageRoot} ${slot}`));
     const isKnown = known !== undefined && values.every((value) => value !== undefined);

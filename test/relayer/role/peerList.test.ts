@@ -19,6 +19,16 @@ describe("PeerList", () => {
     expect(present()).to.deep.equal([one, more]);
   });
 
+  it("gives relayers that know each other evenly spaced turns", () => {
+    const urls = ["https://d", "https://one", "https://a", "https://own"];
+    const turns = urls.map((publicUrl) => {
+      const list = new PeerList({ api: { ...api, publicUrl }, peers, chains: [] });
+      list.announce(urls);
+      return list.turn;
+    });
+    expect(turns).to.deep.equal([0.25, 0.5, 0, 0.75]);
+  });
+
   it("ends a wait for a change only when the registered URLs differ", async () => {
     const list = new PeerList({ api, peers, chains: [] });
     const { signal } = new AbortController();

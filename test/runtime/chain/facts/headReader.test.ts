@@ -70,7 +70,7 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
     const steps = [follow(heads, "lane headers", 4n), follow(heads, "rollup")];
     await chain.clock.advance(10 * MINUTE_MS - 1);
     expect(chain.hints.length).to.be.within(109, 112);
-    expect([chain.reads.length, chain.proofs.length]).to.deep.equal([25, 2 * 24]);
+    expect([chain.reads.length, chain.proofs.length]).to.deep.equal([25, 2 * 25 - 1]);
     expect(steps.map(({ length }) => length)).to.deep.equal([1, 1]);
   });
 
@@ -80,7 +80,7 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
   ] as const) {
     it(`makes ${hints} hints and two reads in 40 polls without peers, if finality comes from ${kind}`, async () => {
       chain.isVoted = isVoted;
-      poll(chain.reader());
+      poll(chain.reader({ facts: () => [{ name: "index", addresses: [GATEWAY], needsFinality: true }] }));
       await chain.clock.advance(40 * POLL_MS - 1);
       expect([chain.reads, chain.hints.length, chain.proofs]).to.deep.equal([[0, 20 * POLL_MS], hints, []]);
     });
@@ -307,8 +307,10 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
 
     it("asks after every sweep for a view that reports no fact", async () => {
       view(chain.reader(IN_TURN), "lanes", "0x00000003");
-      await chain.clock.advance(5 * SWEEP_MS + 1_000);
-      expect(asked).to.have.length(6);
+      await chain.clock.advance(SWEEP_MS + 1_000);
+      asked = [];
+      await chain.clock.advance(5 * SWEEP_MS);
+      expect(asked).to.have.length(5);
     });
 
     it("does not keep a failure", async () => {
