@@ -3,6 +3,7 @@ import { LIVENESS } from "../../protocol/abi/liveness";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import type { AbiTypes, ContractAbi, FunctionName } from "../../protocol/contractAbi";
+import { QUORUM_SLOT } from "../../protocol/crosschain/laneStorage";
 import type { PollingOptions } from "../../runtime/chain/facts/headReader";
 import type { WatchedFact } from "../../runtime/chain/facts/watchedFact";
 import type { Clock } from "../../runtime/ports";
@@ -37,7 +38,9 @@ export function factsOf({ gateway, registry, liveness, rollup, channels }: Contr
     ...heldBy(gateway, { name: "lanes", views: selectorsOf(GATEWAY, ["laneState"]), needsFinality: false }),
     ...heldBy(gateway, {
       name: "epoch",
-      events: [GATEWAY.getEvent("EpochRotated").topicHash],
+      events: [GATEWAY.getEvent("EpochRotated").topicHash, GATEWAY.getEvent("FloorRaised").topicHash],
+      // A raised floor ends an epoch's validity without changing this slot, but each delivery is simulated anyway.
+      slot: QUORUM_SLOT,
       views: selectorsOf(GATEWAY, ["currentEpoch", "signersOf", "epochValidUntil"]),
       needsFinality: true,
     }),

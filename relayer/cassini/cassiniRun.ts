@@ -100,12 +100,14 @@ export interface Awaited {
 
 /** The longest wait between two steps of a loop. */
 export const MAX_WAIT_MS = 60_000;
+/** The same for a loop that waits for signatures in a shared database. */
+const SHARED_WAIT_MS = 1_000;
 
 /** The state and dependencies that all loops of the relayer's messaging module (Cassini) share. */
 export class CassiniRun {
   readonly options: CassiniOptions;
   readonly sets: SignerSets;
-  /** Notified when this or another process has stored a signature or a lane header. */
+  /** Notified when this process has stored a signature or a lane header, or another one has signed. */
   readonly attested = new Notifier();
   private readonly logs: ReadonlyMap<bigint, SharedLogs>;
 
@@ -147,14 +149,16 @@ export class CassiniRun {
 
   /** Waits until the first of the awaited things has happened. */
   async wait({ facts, since, pauseMs, dueMs, listener }: Awaited, until: AbortSignal): Promise<void> {
-    const { clock } = this.deps;
+    const { clock, store } = this.deps;
     const { controller, unlink } = linkAbort(until);
     const { signal } = controller;
     const changes = facts.map(async ([{ reader }, names]) => {
       await clock.sleep(pauseMs, signal);
       await reader.untilStale({ facts: names, since }, signal);
     });
-    const due = clock.sleep(Math.min(dueMs, MAX_WAIT_MS), signal);
+    // Another process may store a peer's signature without announcing it.
+    const maxMs = listener !== undefined && store.isShared ? SHARED_WAIT_MS : MAX_WAIT_MS;
+    const due = clock.sleep(Math.min(dueMs, maxMs), signal);
     const announced = listener === undefined ? [] : [listener.wait(MAX_WAIT_MS, signal)];
     try {
       await Promise.race([...changes, due, ...announced]);

@@ -116,7 +116,10 @@ export class LaneLoops {
       emit,
       clock,
       target: target.reader,
-      onCollected: (sourceBlock) => source.reader.hint("lane headers", sourceBlock),
+      onCollected: (sourceBlock) => {
+        source.reader.hint("lane headers", sourceBlock);
+        run.attested.notify();
+      },
     });
     return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.publicUrl }, until);
   }

@@ -69,7 +69,7 @@ export interface EndpointQuorumOptions extends EndpointPoolOptions {
 const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVALID"]);
 /**
  * Number of calls after which the next endpoint becomes the first choice, so that a dishonest or stalled endpoint is
- * soon replaced.
+ * soon replaced. A reader that polls also changes it with time, because it makes few calls.
  */
 const ASKED_IN_A_ROW = 64;
 /** Maximum number of cached results of calls at finalized blocks. */
@@ -146,7 +146,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
         within(2 * this.pool.hedgeMs, unaborted(), (limited) =>
           this.logReader.latest({ address, topics: [] }, from, HINT_BYTES, limited, turn),
         ),
-      storageRoot: async (contract, block) => (await this.proofs.account(contract, [], block, unaborted())).storageRoot,
+      storage: (contract, slots, block) => this.proofs.account(contract, slots, block, unaborted()),
     };
   }
 
@@ -244,10 +244,8 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
   }
 
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string> {
-    // Count cached calls too, so that `call` rotates endpoints just as often while the chain is quiet.
-    const turn = this.nextTurn();
-    if (this.heads === undefined) return this.callInTurn(to, data, turn, signal);
-    const ask = (own: number): Promise<string> => this.callInTurn(to, data, own, unaborted());
+    if (this.heads === undefined) return this.call(to, data, signal);
+    const ask = (turn: number): Promise<string> => this.callInTurn(to, data, turn, unaborted());
     return orAborted(this.heads.views.get(to, data, ask), signal);
   }
 
@@ -296,7 +294,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
   }
 
   private nextTurn(): number {
-    return Math.floor(this.asked++ / ASKED_IN_A_ROW);
+    return (this.heads?.round ?? 0) + Math.floor(this.asked++ / ASKED_IN_A_ROW);
   }
 
   /** Proves a value at `block`, or at the newest final block if nodes have dropped that state. */

@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import type { ProvenAccount } from "../../../protocol/proofs/accountProof";
 import { orAborted } from "../../async/abort";
 import { RateLimit } from "../../http/rateLimit";
 import type { ChainLog, Fact, FactReader, FinalWait, ViewWait, VerifiedBlock } from "../../ports";
@@ -13,6 +14,8 @@ export interface PollingOptions extends PollingPace {
   readonly facts: () => readonly WatchedFact[];
 }
 
+export type ProvenStorage = Pick<ProvenAccount, "storageRoot" | "values">;
+
 /** The requests that a {@link HeadReader} makes. */
 export interface HeadSource {
   /** Whether finality is verified from validator votes. */
@@ -20,8 +23,8 @@ export interface HeadSource {
   newest(): Promise<VerifiedBlock>;
   /** Reads the contracts' unverified logs from a block to the latest one, starting with the endpoint at index `turn`. */
   latestLogs(contracts: readonly string[], from: bigint, turn: number): Promise<readonly ChainLog[]>;
-  /** Proves a contract's storage root. */
-  storageRoot(contract: string, block: VerifiedBlock): Promise<string>;
+  /** Proves a contract's storage root and some of its slots. */
+  storage(contract: string, slots: readonly string[], block: VerifiedBlock): Promise<ProvenStorage>;
 }
 
 /** Number of logs that are remembered, so that a log in several hints counts once. It exceeds what one hint can hold. */
@@ -54,7 +57,8 @@ export class HeadReader implements FactReader {
   /** The monotonic time at which each fact's views were last discarded, and at which the last sweep ended. */
   private readonly staleAt = new Map<Fact, number>();
   private sweptAt = -Infinity;
-  private readonly sweptRoots = new Map<string, string | undefined>();
+  /** The storage root or slot that the last sweep has proven for each fact. */
+  private readonly swept = new Map<Fact, unknown>();
   /** The latest poll. It is repeated from the monotonic time `until`, which is infinite while it runs. */
   private poll: { readonly block: Promise<VerifiedBlock>; until: () => number } | undefined;
   /** The last final block read. Undefined after a failure. */
@@ -106,8 +110,13 @@ export class HeadReader implements FactReader {
 
   /** Records a storage root that any read of this process has proven. */
   noteRoot(contract: string, block: VerifiedBlock, root: string): void {
-    if (this.options.facts().some((fact) => isHeldBy(fact, contract)))
-      this.changes.addRoot(contract, block.number, root);
+    const isWatched = this.options.facts().some((fact) => isHeldBy(fact, contract));
+    if (isWatched) this.changes.addRoot(contract, block.number, root);
+  }
+
+  /** A number that grows with each sweep interval. Unverified calls use it to change their endpoint. */
+  get round(): number {
+    return Math.floor(this.options.clock.monotonic() / this.schedule.sweepMs);
   }
 
   private get nextPollAt(): number {
@@ -196,18 +205,23 @@ export class HeadReader implements FactReader {
     const facts = this.options.facts();
     // Whoever polls `newest` reads every block anyway, and needs no proof of a change.
     const relied = facts.filter(({ name, views }) => views !== undefined || this.intervals.has(name));
-    const proofs = contractsOf(relied).map(async (contract) => {
-      // Without a proof, the contract counts as changed.
-      const root = await this.source.storageRoot(contract, block).catch(() => undefined);
-      this.changes.addRoot(contract, block.number, root);
-      const isSame = root !== undefined && root === this.sweptRoots.get(contract);
-      this.sweptRoots.set(contract, root);
-      if (!isSame) this.discardViews(facts.filter((fact) => isHeldBy(fact, contract)));
-    });
-    await Promise.all(proofs);
+    await Promise.all(contractsOf(relied).map((contract) => this.prove(contract, block)));
     this.sweptAt = this.options.clock.monotonic();
     this.scheduleRead(this.final?.number ?? block.number, block.number);
     this.waiters.recheck();
+  }
+
+  private async prove(contract: string, block: VerifiedBlock): Promise<void> {
+    const facts = this.options.facts().filter((fact) => isHeldBy(fact, contract));
+    const slots = facts.flatMap(({ slot }) => slot ?? []);
+    // Without a proof, everything counts as changed.
+    const proven = await this.source.storage(contract, slots, block).catch(() => undefined);
+    this.changes.addRoot(contract, block.number, proven?.storageRoot);
+    for (const fact of facts) {
+      const state = fact.slot === undefined ? proven?.storageRoot : proven?.values[slots.indexOf(fact.slot)];
+      if (state === undefined || state !== this.swept.get(fact.name)) this.discardViews([fact]);
+      this.swept.set(fact.name, state);
+    }
   }
 
   private discardViews(facts: readonly WatchedFact[]): void {

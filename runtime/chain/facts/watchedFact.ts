@@ -11,6 +11,8 @@ export interface WatchedFact {
    * contract's storage, and not on the time.
    */
   readonly views?: readonly string[];
+  /** A storage slot that changes whenever the views do. If absent, any change of the contract's storage counts. */
+  readonly slot?: string;
   /** True if the final block must be read as soon as it includes a change. */
   readonly needsFinality: boolean;
 }

@@ -70,6 +70,13 @@ export class StorePeer implements AttestationPeer {
   }
 }
 
+const FAST_OPTIONS: Partial<CassiniOptions> = {
+  staggerMs: 100,
+  rotationMs: 200,
+  maxBackoffMs: 200,
+  resubmissionTimeoutMs: 2_000,
+};
+
 /** One operator in this process: its store, its key, and a relayer that can be stopped and started. */
 export class Operator {
   readonly events: CassiniEvent[] = [];
@@ -102,26 +109,20 @@ export class Operator {
   }
 
   async start(
-    deps: Pick<CassiniDeps, "lanes" | "chains" | "peers"> & Pick<Partial<CassiniDeps>, "authority">,
-    options: Partial<CassiniOptions> = {},
+    deps: Pick<CassiniDeps, "lanes" | "chains" | "peers"> & Pick<Partial<CassiniDeps>, "authority" | "clock">,
+    options: Partial<CassiniOptions> | "defaults" = {},
   ): Promise<void> {
     const store = await this.open();
     const stop = new AbortController();
     const emit = (event: CassiniEvent): void => void this.events.push(event);
     const done = runCassini(
       {
+        clock: realClock,
         ...deps,
         store,
         signers: this.nextSigner === undefined ? [this.signer] : [this.signer, this.nextSigner],
-        clock: realClock,
         emit,
-        options: {
-          staggerMs: 100,
-          rotationMs: 200,
-          maxBackoffMs: 200,
-          resubmissionTimeoutMs: 2_000,
-          ...options,
-        },
+        options: options === "defaults" ? {} : { ...FAST_OPTIONS, ...options },
       },
       stop.signal,
     );

@@ -97,7 +97,8 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
 
   it("reads the final block once for a message, when its lane header is final, and wakes only that lane", async () => {
     const heads = chain.reader();
-    const [lane, rollup] = [follow(heads, "lane headers", 4n), follow(heads, "rollup")];
+    const lane = follow(heads, "lane headers", 4n);
+    const rollup = follow(heads, "rollup");
     await chain.clock.advance(2 * POLL_MS);
     const header = headerOf(chain.emit());
     await chain.clock.advance(12 * POLL_MS);
@@ -144,7 +145,8 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
     it(`finds every change within 30 seconds of its finality if every endpoint ${lie} [CHAIN-10]`, async () => {
       chain.tamper = tamper;
       const heads = chain.reader(IN_TURN);
-      const [lane, rollup] = [follow(heads, "lane headers", 4n), follow(heads, "rollup")];
+      const lane = follow(heads, "lane headers", 4n);
+      const rollup = follow(heads, "rollup");
       for (let pause = 0; pause <= SWEEP_MS; pause += 1_700) {
         await chain.clock.advance(pause);
         expect(await delayOf(chain.emit(), lane)).to.be.at.most(SWEEP_MS + 4 * POLL_MS);
@@ -289,15 +291,15 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
         await chain.clock.advance(SWEEP_MS - 2_000);
         expect(asked).to.have.members([...views]);
       });
-    }
 
-    it("asks again within 30 seconds of a change that no hint reports [CHAIN-10]", async () => {
-      await settled();
-      chain.tamper = () => [];
-      chain.emit(GATEWAY, ROTATED);
-      await chain.clock.advance(SWEEP_MS);
-      expect(asked).to.have.members([LANE_VIEW, EPOCH_VIEW]);
-    });
+      it(`asks for them within 30 seconds if no hint reports ${event} [CHAIN-10]`, async () => {
+        await settled();
+        chain.tamper = () => [];
+        chain.emit(GATEWAY, topic);
+        await chain.clock.advance(SWEEP_MS);
+        expect(asked).to.have.members([...views]);
+      });
+    }
 
     it("asks the next endpoint after every sweep for as long as two endpoints disagree", async () => {
       const results = view(chain.reader(IN_TURN), "lanes", LANE_VIEW, (turn) => (turn % 2 === 0 ? "lie" : "truth"));

@@ -1,5 +1,10 @@
 import { ZeroHash } from "ethers";
-import { HeadReader, type HeadSource, type PollingOptions } from "../../../../runtime/chain/facts/headReader";
+import {
+  HeadReader,
+  type HeadSource,
+  type PollingOptions,
+  type ProvenStorage,
+} from "../../../../runtime/chain/facts/headReader";
 import type { WatchedFact } from "../../../../runtime/chain/facts/watchedFact";
 import type { ChainLog, VerifiedBlock } from "../../../../runtime/ports";
 import { ManualClock } from "../../../support/manualClock";
@@ -15,7 +20,7 @@ export const EPOCH_VIEW = "0x00000002";
 export const FACTS: readonly WatchedFact[] = [
   { name: "lane headers", addresses: [GATEWAY], events: [SENT], needsFinality: true },
   { name: "lanes", addresses: [GATEWAY], views: [LANE_VIEW], needsFinality: false },
-  { name: "epoch", addresses: [GATEWAY], events: [ROTATED], views: [EPOCH_VIEW], needsFinality: true },
+  { name: "epoch", addresses: [GATEWAY], events: [ROTATED], views: [EPOCH_VIEW], slot: ZeroHash, needsFinality: true },
   { name: "rollup", addresses: [ROLLUP], needsFinality: true },
 ];
 
@@ -66,9 +71,11 @@ export class WatchedChain implements HeadSource {
     return this.tamper(found, turn);
   }
 
-  async storageRoot(contract: string, { number }: VerifiedBlock): Promise<string> {
+  /** Every slot holds the number of rotations. */
+  async storage(contract: string, slots: readonly string[], { number }: VerifiedBlock): Promise<ProvenStorage> {
     this.proofs.push(this.clock.monotonic());
-    return this.rootAt(contract, number);
+    const rotations = this.logs.filter(({ topics, blockNumber }) => topics[0] === ROTATED && blockNumber <= number);
+    return { storageRoot: this.rootAt(contract, number), values: slots.map(() => BigInt(rotations.length)) };
   }
 
   rootAt(contract: string, number: bigint): string {

@@ -8,7 +8,8 @@ import { createChain } from "../../../support/endpoints/inProcessNode";
 import { listenForRpc } from "../../../support/endpoints/loopback";
 
 const CONTRACT = `0x${"aa".repeat(20)}`;
-const [FIRST, SECOND] = [toBeHex(1, 32), toBeHex(2, 32)] as const;
+const FIRST = toBeHex(1, 32);
+const SECOND = toBeHex(2, 32);
 const { signal } = new AbortController();
 
 describe("StateProofs", () => {
