@@ -46,8 +46,9 @@ export class CountedNetwork {
     await mined(home.gateway.getFunction("addLane")(remote.chainId, remote.addresses.gateway, LIMITS));
     await mined(remote.gateway.getFunction("addLane")(home.chainId, home.addresses.gateway, LIMITS));
     for (const { deployer } of [home, remote]) {
-      for (const { address } of SENDERS)
+      for (const { address } of SENDERS) {
         await mined(deployer.sendTransaction({ to: address, value: parseEther("10") }));
+      }
     }
     await network.startValidators();
     return network;

@@ -25,7 +25,7 @@ const LIMITS = { headerInterval: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
 /** A node with a gateway and a receiver whose behaviour the first byte of a payload selects. */
 export class RealChain {
   private constructor(
-    readonly node: LocalNode,
+    readonly node: Omit<LocalNode, "pid">,
     readonly provider: JsonRpcProvider,
     readonly deployer: Signer,
     readonly manager: BaseContract,
@@ -37,7 +37,7 @@ export class RealChain {
 
   /** On the home chain, the deployer stands in for the registry, so only `setEpoch` can change the signer set. */
   static async deploy(
-    node: LocalNode,
+    node: Omit<LocalNode, "pid">,
     genesis: Rotation,
     { minSigners = 4n, isHome = false } = {},
   ): Promise<RealChain> {
