@@ -99,7 +99,7 @@ async function create(
   let receipt: TransactionReceipt | undefined;
   if ((await run.provider.getCode(address)) === "0x") {
     await begin(run);
-    await rehearse(run, name, initCode);
+    if (run.options.skipsSimulation !== true) await rehearse(run, name, initCode);
     const call = create2Call(saltOf(parameters.salt, run.deployer, name), initCode);
     // A concurrent run may deploy the contract first. That is safe, because CREATE2 ties the address to the code.
     receipt = await run.send(step, call, async () => (await run.provider.getCode(address)) !== "0x");

@@ -40,6 +40,8 @@ export interface DeploymentOptions {
   readonly fees?: () => Promise<Fees>;
   /** The highest gas price of a replacement, in wei. The default is twice a transaction's first price. */
   readonly maxPrice?: bigint;
+  /** Set to true to create contracts without simulating them first. A constructor's revert then has no reason. */
+  readonly skipsSimulation?: boolean;
   /** Records each transaction while it is in flight. If it is omitted, only the deployment file is written. */
   readonly sender?: StepSender;
   /** Is called in place of the first transaction, and must throw. A dry run finds its next step with it. */

@@ -1,9 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { ContractFactory, type Signer } from "ethers";
-import type { ContractArtifact } from "../deploy/contracts";
+import type { Signer } from "ethers";
+import { interfaceOf, type ContractArtifact } from "../deploy/contracts";
+import { joinHex } from "../deploy/transactions/create2";
 import { BUILD_FOLDER, IS_PACKAGE } from "../runtime/installation";
-import { deployed } from "../sdk/chain/mined";
+import { sendAndConfirm } from "../sdk/chain/sendAndConfirm";
 
 const SAFE = "@safe-global/safe-smart-account/build/artifacts/contracts";
 const EAS = "@ethereum-attestation-service/eas-contracts/artifacts/contracts";
@@ -31,6 +32,8 @@ export async function externalArtifact(name: ExternalName): Promise<ContractArti
 /** Deploys a third-party contract, and returns its address. */
 export async function createExternal(signer: Signer, name: ExternalName, ...args: readonly string[]): Promise<string> {
   const { abi, bytecode } = await externalArtifact(name);
-  const created = await new ContractFactory(abi, bytecode, signer).deploy(...args);
-  return (await deployed(created)).getAddress();
+  const code = bytecode.startsWith("0x") ? bytecode : `0x${bytecode}`;
+  const data = joinHex(code, interfaceOf(abi).encodeDeploy(args));
+  const { contractAddress } = await sendAndConfirm(signer, { to: null, data }, { needsFinality: false });
+  return contractAddress as string;
 }

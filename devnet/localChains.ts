@@ -21,6 +21,8 @@ export interface ChainNode {
   /** Configuration for checking validators' votes; undefined for a chain without votes. */
   readonly votes: VotesReference | undefined;
   readonly provider: LocalProvider;
+  /** The proxy that makes the home chain's node behave like BSC. */
+  readonly endpoint?: Pick<BscEndpoint, "finalizesAtOnce">;
   /** Returns an account of the node's mnemonic on this chain. */
   readonly account: (index: number) => NonceManager;
 }
@@ -77,7 +79,7 @@ export async function connectHome(program: string, node: LocalNode, rules = HOME
   };
   const { hash } = await shown.rpc<{ readonly hash: string }>("eth_getBlockByNumber", ["0x0", false]);
   const votes = { trustedBlock: hash, epochLength: rules.epochLength };
-  return connectNode("home", program, shown, votes);
+  return { ...connectNode("home", program, shown, votes), endpoint };
 }
 
 /**

@@ -14,12 +14,14 @@ import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS, NO_FEES, type LaneFees, type LaneLimits } from "../deploy/parameters/lanes";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { mined } from "../sdk/chain/mined";
+import { Mutex } from "../sdk/mutex";
 import { createIgnoredFolder } from "../sdk/store/gitIgnore";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
 import { startHome, startRemote, type ChainNode, type ChainOptions } from "./localChains";
 import { makeOperators, relayerPlaces, fundSenders, type LocalOperator, type RelayerPlace } from "./localOperators";
+import { NodeSigner } from "./nodes/nodeSigner";
 import { freePort } from "./nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "./relayerProcess";
 import { ticTacToeRulesOf } from "./sampleRules";
@@ -214,15 +216,13 @@ async function startProcesses(
     return starting;
   };
   const places = options.hasRelayers === false ? [] : await relayerPlaces(operators, options.postgres);
+  const startRelayer = async (place: RelayerPlace): Promise<RelayerProcess> =>
+    startRelayerProcess(await configure(place, home, remote, options), { ...place.place, preload: options.preload });
+  // A site may already have players, so its relayers start one after another and leave them CPU time.
+  const turns = options.sitePort === undefined ? undefined : new Mutex();
   const startRelayers = async (): Promise<readonly RelayerProcess[]> => {
     const started = await Promise.all(
-      places.map((place) =>
-        track(
-          configure(place, home, remote, options).then((config) =>
-            startRelayerProcess(config, { ...place.place, preload: options.preload }),
-          ),
-        ),
-      ),
+      places.map((place) => track(turns?.runExclusive(() => startRelayer(place)) ?? startRelayer(place))),
     );
     if (started.length > 0) onProgress(`relayers: ${started.map(({ name, url }) => `${name} ${url}`).join(", ")}`);
     return started;
@@ -261,7 +261,8 @@ async function deployBoth(
   const address = (index: number): Promise<string> => home.account(index).getAddress();
   const common = { multisig: await address(ACCOUNTS.multisig), guardian: await address(ACCOUNTS.guardian) };
   const optionsOf = (node: ChainNode, parameters: DeploymentParameters): DeploymentOptions => ({
-    signer: node.account(ACCOUNTS.deployer),
+    signer: new NodeSigner(node.account(ACCOUNTS.deployer), node.node),
+    skipsSimulation: true,
     parameters: adjust?.(parameters) ?? parameters,
     // Lets tasks find the contracts while the network runs.
     deploymentStore: fileDeploymentStore(deploymentPathOf(directory, node)),
@@ -275,11 +276,12 @@ async function deployBoth(
     genesis: { operators: await Promise.all(operators.map(({ index }) => address(index))) },
   });
   const window = challengeSeconds === undefined ? {} : { challengeSeconds: BigInt(challengeSeconds) };
+  const faucet = new NodeSigner(home.account(ACCOUNTS.faucet), home.node);
   const homeOptions = optionsOf(home, {
     ...atHome,
     ...(sitePort !== undefined && { games: LIVE_GAMES }),
     rollup: atHome.rollup && { ...atHome.rollup, ...window },
-    apps: await chooseApps(atHome, apps, (app) => app.homeParameters?.(home.account(ACCOUNTS.faucet))),
+    apps: await chooseApps(atHome, apps, (app) => app.homeParameters?.(faucet)),
   });
   const homeDeployment = await deployChain(homeOptions);
   const registry = homeDeployment.validatorRegistry;

@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
-import { builtProgram, ensureBuilt } from "../tools/build/targets.cjs";
+import { builtProgram, webAppForLocalhost } from "../tools/build/targets.cjs";
+import { StartError, awaitStart } from "./awaitStart";
 import { childEnvironment } from "./childEnvironment";
 import { endWithParent } from "./endWithParent";
 
@@ -38,8 +38,6 @@ export interface RelayerProcess {
 }
 
 const COMMANDS = { relayer: ["run"], site: ["run", "--yes"] } as const;
-const START_TIMEOUT_MS = 180_000;
-const HEALTH_POLL_MS = 250;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 /**
@@ -63,7 +61,7 @@ export async function startRelayerProcess(
   command: readonly string[] = COMMANDS[program],
 ): Promise<RelayerProcess> {
   const { name, url, directory } = operator;
-  if (program === "site") await ensureBuilt("web");
+  if (program === "site") await webAppForLocalhost();
   const config = join(directory, `${program}.yaml`);
   // An RPC URL may contain an API key.
   writeFileSync(config, yaml, { mode: 0o600 });
@@ -120,20 +118,15 @@ async function run(
   endWithParent(child);
   const ended = (): boolean => child.exitCode !== null || child.signalCode !== null;
 
-  const deadline = performance.now() + START_TIMEOUT_MS;
-  for (;;) {
-    if (ended()) throw new Error(`${name} did not start: ${readFileSync(logPath, "utf8").slice(-2_000)}`);
-    if (performance.now() > deadline) {
-      child.kill("SIGKILL");
-      throw new Error(`${name} did not start within ${START_TIMEOUT_MS} ms and was stopped. See its log in ${logPath}`);
-    }
-    const up = await fetch(`${url}/health`).then(
-      ({ ok }) => ok,
-      () => false,
-    );
-    if (up) break;
-    await delay(HEALTH_POLL_MS);
-  }
+  const missing = async (): Promise<string | undefined> => {
+    if (ended()) throw new StartError(`${name} did not start: ${readFileSync(logPath, "utf8").slice(-2_000)}`);
+    const health = await fetch(`${url}/health`).catch(() => undefined);
+    return health?.ok === true ? undefined : `it does not respond. See its log in ${logPath}`;
+  };
+  await awaitStart(name, missing).catch((error: unknown) => {
+    child.kill("SIGKILL");
+    throw error;
+  });
   const onDeath = (): void => {
     log.end();
     died();

@@ -1,6 +1,7 @@
 import { ensureExit } from "../runtime/ensureExit";
 import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
 import { printError } from "../sdk/terminal";
+import { StartError } from "./awaitStart";
 
 /** Conventional exit code of a program that Ctrl-C ended before it had finished. */
 export const INTERRUPTED = 130;
@@ -30,6 +31,7 @@ export function runAndExit(main: (signal: AbortSignal) => Promise<void>, stopTim
   });
   main(stopping.signal).then(ensureExit, (error: unknown) => {
     if (stopping.signal.aborted) ensureExit();
+    else if (error instanceof StartError) fail(error.message);
     else fail(error instanceof Error ? (error.stack ?? error.message) : String(error));
   });
 }

@@ -81,7 +81,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   layer2.catch(() => undefined);
   await playScriptedMatch(webApp.url);
   say("web app: two players finished a game");
-  const web = { firstByteMs: Math.round(webApp.respondedAt - performance.timeOrigin), games: 1 };
+  const web = { firstByteMs: Math.round((await webApp.respondedAt) - performance.timeOrigin), games: 1 };
   const settled = (): boolean => transfers.every(({ status }) => status === "acknowledged" || status === "failed");
 
   for (let count = 0; count < ROUND.fromHome; count++) {

@@ -1,7 +1,9 @@
 import { ContractFactory, ZeroAddress, parseEther } from "ethers";
 import { connect, type ArtifactSource, type ContractTypes } from "../deploy/contracts";
 import { deployed, mined } from "../sdk/chain/mined";
+import { sendAndConfirm } from "../sdk/chain/sendAndConfirm";
 import { ACCOUNTS, type LocalChain, type LocalChains } from "./network";
+import { NodeSigner } from "./nodes/nodeSigner";
 
 /** A bridgeable token (QSC) on the home chain and its linked counterpart on the remote chain. */
 export interface LinkedToken {
@@ -94,7 +96,7 @@ async function createToken(
   await mined(certified);
 
   const { bytecode } = await artifacts("QSC");
-  const created = await factory.connect(issuer).createQSC(
+  const creation = await factory.createQSC.populateTransaction(
     {
       name,
       symbol,
@@ -115,6 +117,6 @@ async function createToken(
     },
     bytecode,
   );
-  await mined(created);
+  await sendAndConfirm(new NodeSigner(issuer, chain.node), creation);
   return connect("QSC", await factory.tokenOf(symbol), issuer, artifacts);
 }

@@ -37,6 +37,8 @@ interface SiteOptions {
   readonly layer2?: true;
   /** Set by the supervisor, which has already checked the contracts and stores. */
   readonly supervised?: true;
+  /** Set by a local network, which starts the other services only once these are ready. */
+  readonly first?: readonly string[];
 }
 
 /**
@@ -99,7 +101,7 @@ withConfig("proxy")
     });
   });
 
-add("run", "run the preflight checks, then start and supervise all services", async (site, { yes = false }) => {
+add("run", "run the preflight checks, then start and supervise all services", async (site, { yes = false, first }) => {
   const { siteData } = await import("./supervisor/siteData");
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
   const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
@@ -111,12 +113,14 @@ add("run", "run the preflight checks, then start and supervise all services", as
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, print);
   const { supervise } = await import("./supervisor/supervise");
   return serve({ operator: "site", level: site.logLevel }, async (log, output) => {
-    const start = () => supervise(site, { clock: systemClock, log, write: (line) => output.write(line) });
+    const start = () => supervise(site, { clock: systemClock, log, write: (line) => output.write(line) }, first);
     const started = await withMachineReport(site.layout, report, log, start);
     log.info({ address: started.address }, "site started");
     return started;
   });
-}).option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation");
+})
+  .option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation")
+  .addOption(new Option("--first <services...>").hideHelp());
 
 addReport("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
   const { keeperWarnings } = await import("./supervisor/addKeeper");

@@ -30,6 +30,7 @@ export const COMMANDS = {
     live: [...PLAIN, "tools/bench/live.ts"],
     visitors: [...PLAIN, "tools/bench/visitors.ts"],
     attack: [...PLAIN, "tools/bench/attack.ts"],
+    start: [...PLAIN, "tools/bench/start.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
     trial: [...PLAIN, "tools/bench/trial.ts"],
     soak: [...PLAIN, "tools/bench/soak.ts"],

@@ -1,8 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
-import { brotliCompress, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { build as bundle } from "esbuild";
 import type { Plugin } from "vite" with { "resolution-mode": "import" };
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
@@ -142,7 +141,7 @@ async function buildWebApp(): Promise<void> {
     define: { PAGE_SEGMENTS: JSON.stringify([...new Set(paths.map((path) => path.split("/")[1]))]) },
   });
   writeFileSync(join(DRAFT, "licences.txt"), licencesOf(bundled));
-  await compress();
+  compress();
   writeFileSync(join(DRAFT, WORLD_FILE), await world);
   writeFileSync(join(DRAFT, `${WORLD_FILE}.gz`), gzipSync(await world));
   writeSamples(await samples);
@@ -198,15 +197,12 @@ function writeSamples(packed: Awaited<ReturnType<typeof packSamples>>): void {
   writeFileSync(join(DRAFT, SAMPLES_FILE), JSON.stringify(samples));
 }
 
-/** Writes Brotli and gzip versions next to each text file, so that the server does not have to compress per request. */
-async function compress(): Promise<void> {
+/** Writes a gzip version next to each text file, so that the server does not have to compress per request. */
+function compress(): void {
   const files = readdirSync(DRAFT, { recursive: true, encoding: "utf8" }).filter((file) => TEXTS.test(file));
-  const writing = files.map(async (file) => {
-    const text = readFileSync(join(DRAFT, file));
-    writeFileSync(join(DRAFT, `${file}.gz`), gzipSync(text, { level: 9, memLevel: 6 }));
-    writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text));
-  });
-  await Promise.all(writing);
+  for (const file of files) {
+    writeFileSync(join(DRAFT, `${file}.gz`), gzipSync(readFileSync(join(DRAFT, file)), { level: 9, memLevel: 6 }));
+  }
 }
 
 buildWebApp().catch((error: unknown) => {

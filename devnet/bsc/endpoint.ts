@@ -69,6 +69,8 @@ const FOLLOW_MS = 100;
  * next block.
  */
 const FOLLOW_BLOBS_MS = 20;
+/** Enough blocks for finality even if the votes for one of them are late. */
+const MAX_FINALIZING_BLOCKS = 8;
 
 /**
  * A JSON-RPC proxy that makes anvil or `hardhat node` behave like a BSC node. Block headers contain the votes of test
@@ -78,6 +80,8 @@ const FOLLOW_BLOBS_MS = 20;
 export class BscEndpoint {
   /** The error messages of all rejected transactions. */
   readonly rejected: string[] = [];
+  /** While this is true, each transaction is mined and finalized at once, in addition to the timed blocks. */
+  finalizesAtOnce = false;
   private readonly stopped = new AbortController();
   private readonly following: Promise<void>;
   private readonly translator: BlockTranslator;
@@ -171,11 +175,22 @@ export class BscEndpoint {
       if (result !== undefined) return JSON.stringify({ jsonrpc: "2.0", id, result });
       const reply = await this.node.post(await this.translator.toNode(text));
       if (reply.includes('"error":')) throwRejection(reply, method);
+      if (this.finalizesAtOnce && method === "eth_sendRawTransaction") await this.finalize();
       return await this.translator.fromNode(reply, call);
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;
       if (method === "eth_sendRawTransaction") this.rejected.push(error.message);
       return JSON.stringify({ jsonrpc: "2.0", id, error: { code: error.code, message: error.message } });
+    }
+  }
+
+  /** Mines the pending transactions, and then more blocks until a header proves that they are final. */
+  private async finalize(): Promise<void> {
+    await this.node.ask("evm_mine", []);
+    const { number } = await this.chain.follow();
+    for (let mined = 0; mined < MAX_FINALIZING_BLOCKS && this.chain.head.proven < number; mined++) {
+      await this.node.ask("evm_mine", []);
+      await this.chain.follow();
     }
   }
 

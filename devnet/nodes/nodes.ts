@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import type { HardhatNetworkUserConfig } from "hardhat/types";
+import { StartError, awaitStart } from "../awaitStart";
 import { childEnvironment } from "../childEnvironment";
 import { endWithParent } from "../endWithParent";
 import { findAnvil } from "./findAnvil";
@@ -63,7 +63,7 @@ export interface AnvilOptions extends NodeOptions {
   readonly args?: readonly string[];
 }
 
-const START_TIMEOUT_MS = 120_000;
+const START_POLL_MS = 20;
 /**
  * Anvil's own limit on persisted states. Each file holds the entire state at one block, which is 2 MB with all
  * contracts deployed.
@@ -123,22 +123,17 @@ export async function nodeRpc<Result = unknown>(
 }
 
 async function untilReady(url: string, child: ChildProcess, output: () => string): Promise<void> {
-  const deadline = performance.now() + START_TIMEOUT_MS;
-  while (performance.now() < deadline) {
+  const missing = async (): Promise<string | undefined> => {
     if (child.exitCode !== null || child.signalCode !== null) {
-      throw new Error(`the local chain node exited during startup. Its output was: ${output()}`);
+      throw new StartError(`the local chain node exited during startup. Its output was: ${output()}`);
     }
-    try {
-      await nodeRpc(url, "eth_chainId");
-      return;
-    } catch {
-      await delay(20);
-    }
-  }
-  child.kill("SIGKILL");
-  throw new Error(
-    `the local chain node did not respond within ${START_TIMEOUT_MS} ms of starting. Its output was: ${output()}`,
-  );
+    const chainId = await nodeRpc(url, "eth_chainId").catch(() => undefined);
+    return chainId === undefined ? `it does not respond. Its output was: ${output()}` : undefined;
+  };
+  await awaitStart("a local chain node", missing, { pollMs: START_POLL_MS }).catch((error: unknown) => {
+    child.kill("SIGKILL");
+    throw error;
+  });
 }
 
 async function start(

@@ -6,19 +6,16 @@ import { parseEther } from "ethers";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { TOKENS_PATH } from "../../protocol/api/tokens";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
-import { createLog } from "../../runtime/log/log";
-import { systemClock } from "../../runtime/systemClock";
-import { webSettings } from "../../services/web/webConfig";
-import { buildWeb } from "../../services/web/webServer";
-import { ensureBuilt } from "../../tools/build/targets.cjs";
+import { webAppForLocalhost } from "../../tools/build/targets.cjs";
 import { LOCAL } from "../differences";
 import { freePort } from "../nodes/nodes";
 import { rejectWebsites } from "../rejectWebsites.cjs";
-import { controlRoutes, type Controls } from "./controlRoutes";
+import type { Controls } from "./controlRoutes";
 
 /** The web app's default port. If it is in use, another port is chosen. */
 const PORT = 7_480;
-const NOWHERE = "http://127.0.0.1:9";
+/** Fastify's default, which the web server has. With less, a busy client could send on a connection that is closing. */
+const KEEP_ALIVE_MS = 72_000;
 /**
  * The paths that the downloaded world viewer needs for chat. A page that is opened from disk has the origin `null`, so
  * the server cannot tell it from a website's sandboxed frame.
@@ -33,7 +30,7 @@ interface Upstreams {
   readonly live: string;
 }
 
-const STEPS = ["the contracts", "relayers and game server"] as const;
+const STEPS = ["the contracts", "the game server"] as const;
 
 /**
  * The HTTP entry point of a local network, which stands in for a public site's reverse proxy. Until the site is
@@ -45,8 +42,8 @@ export interface Front {
   readonly url: string;
   /** The origin of user content. It is the same port at 127.0.0.1, which browsers treat as another site. */
   readonly filesOrigin: string;
-  /** The Unix time, in milliseconds, of the server's first response. */
-  readonly respondedAt: number;
+  /** The Unix time, in milliseconds, of the server's first response. It rejects if the web app cannot be built. */
+  readonly respondedAt: Promise<number>;
   /** Reports to the web app that a startup step has finished. */
   done(step: (typeof STEPS)[number]): void;
   /**
@@ -60,47 +57,32 @@ export interface Front {
 }
 
 /**
- * Rebuilds the web app if it is stale, and starts the local proxy.
+ * Starts the local proxy. If the web app is stale, requests wait until it has been rebuilt.
  * @param port The preferred port, or 0 for any free port.
  * @param name The site's name, which the web app shows while the site is starting.
  */
 export async function startFront(port = PORT, name = NAME): Promise<Front> {
-  const [chosen, appDirectory] = await Promise.all([freePort(port), ensureBuilt("web")]);
+  const chosen = await freePort(port);
   const steps = STEPS.map((name) => ({ name, done: false }));
   let network: Network = { state: "starting", name, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
   let opened: { readonly site: Upstreams; readonly controls: Controls | undefined } | undefined;
   const origin = `http://localhost:${chosen}`;
   const filesOrigin = `http://127.0.0.1:${chosen}`;
-  const own = await buildWeb(
-    {
-      origin,
-      filesOrigin,
-      ...webSettings.parse({}),
-      host: "",
-      port: 0,
-      appDirectory,
-      network: () => network,
-      sequencer: NOWHERE,
-      sponsor: NOWHERE,
-      indexer: NOWHERE,
-      files: NOWHERE,
-      rpcUrl: NOWHERE,
-      otherChains: {},
-    },
-    systemClock,
-    createLog({ operator: "front", level: "silent" }, process.stdout),
-  );
-  controlRoutes(own, () => opened?.controls);
-  await own.ready();
+  const own = webAppForLocalhost().then(async (appDirectory) => {
+    const { frontRoutes } = await import("./frontRoutes");
+    return frontRoutes({ origin, filesOrigin, appDirectory, network: () => network }, () => opened?.controls);
+  });
+  own.catch(() => undefined);
   // This timeout is shorter than the web server's keep-alive timeout.
   const agent = new Agent({ keepAlive: true, timeout: 4_000 });
   const server = createServer((asked, response) => {
-    if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, response);
-    else pass(asked, response, upstreamOf(asked, opened.site), agent);
+    if (opened !== undefined && !/^\/(local\/|network$)/.test(asked.url ?? "")) {
+      return pass(asked, response, upstreamOf(asked, opened.site), agent);
+    }
+    own.then((app) => app.routing(asked, response)).catch(() => response.writeHead(503).end());
   });
   rejectWebsites(server, VIEWER_PATHS);
-  // Match the web server's timeout, or a busy client could send a request on a connection that is being closed.
-  server.keepAliveTimeout = own.server.keepAliveTimeout;
+  server.keepAliveTimeout = KEEP_ALIVE_MS;
   const tunnels = new Set<Duplex>();
   server.on("upgrade", (asked, socket) => {
     if (opened === undefined) return socket.destroy();
@@ -108,11 +90,16 @@ export async function startFront(port = PORT, name = NAME): Promise<Front> {
     return tunnel(asked, socket, upstreamOf(asked, opened.site));
   });
   await once(server.listen(chosen, "127.0.0.1"), "listening");
-  await (await fetch(origin)).text();
+  const respondedAt = own.then(async () => {
+    await (await fetch(origin)).text();
+    return Date.now();
+  });
+  // Whoever starts the site reports a failed build.
+  respondedAt.catch(() => undefined);
   return {
     url: origin,
     filesOrigin,
-    respondedAt: Date.now(),
+    respondedAt,
     done: (name) =>
       steps.forEach((step) => {
         step.done ||= step.name === name;
@@ -128,7 +115,7 @@ export async function startFront(port = PORT, name = NAME): Promise<Front> {
       server.close().closeAllConnections();
       for (const socket of tunnels) socket.destroy();
       agent.destroy();
-      await own.close();
+      await (await own.catch(() => undefined))?.close();
     },
   };
 }

@@ -6,7 +6,7 @@ import type { ListedToken } from "../../protocol/api/onchainConfig";
 import { writeAirdropFile } from "../../protocol/token/airdropList";
 import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { FINISH_MS } from "../../runtime/lifecycle";
-import { ask, type SiteReport } from "../../services/supervisor/supervise";
+import type { SiteReport } from "../../services/supervisor/supervise";
 import { LOCAL } from "../differences";
 import { LOCAL_AIRDROP } from "../economy";
 import { ACCOUNTS, chainFile, type LocalChain, type LocalChains, type LocalNetworkOptions } from "../network";
@@ -14,6 +14,7 @@ import { freePort } from "../nodes/nodes";
 import { startRelayerProcess } from "../relayerProcess";
 import type { LocalApplication } from "../seeding";
 import type { LocalTokens } from "../tokens";
+import { awaitServices, reportOf } from "./awaitServices";
 import { NAME } from "./front";
 import { until } from "./passTime";
 
@@ -28,6 +29,9 @@ const BEHIND_PROXY = {
   sponsor: {},
 };
 
+/** The services without which a guest cannot play a turn-based game against a person or a bot. */
+const FOR_GAMES = ["sequencer", "sponsor", "web", "bots"];
+
 /** A site that runs on a local network, as started by `npm run site -- run`. */
 export interface LocalSite {
   /** The URL of the site's web server. */
@@ -38,8 +42,8 @@ export interface LocalSite {
   readonly live: string;
   /** The path of its configuration file. */
   readonly config: string;
-  /** Resolves when the sequencer, which is the slowest service to start, accepts connections. */
-  listening(): Promise<void>;
+  /** Resolves when the services that a turn-based game needs are ready. The others start only then. */
+  playable(): Promise<void>;
   /** Resolves when all services report that they are ready. */
   ready(): Promise<void>;
   /** Returns the process IDs of the running services, by their names. */
@@ -120,19 +124,13 @@ export async function startLocalSite(
     sponsor: { ...local.sponsor, ...sponsorSettingsOf(options), port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;
-  const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");
-  const report = async () => (await (await fetch(`${url}/ready`)).json()) as SiteReport;
-  const ready = (): Promise<void> =>
-    until("the site", async () => (await report()).ready).catch(async () => {
-      throw new Error(`the site is not ready: ${(await report()).reasons.join("; ")}`);
-    });
-  const listening = (): Promise<void> =>
-    until("the sequencer", async () => (await ask(`http://127.0.0.1:${options.sitePort}/health`)) !== undefined).catch(
-      ready,
-    );
+  const command = ["run", "--yes", "--first", ...FOR_GAMES];
+  const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site", command);
+  const report = (): Promise<SiteReport> => reportOf(supervisor);
+  const ready = (): Promise<void> => awaitServices(supervisor, options.onProgress);
   return {
     url: `http://127.0.0.1:${web}`,
-    listening,
+    playable: () => awaitServices(supervisor, options.onProgress, FOR_GAMES),
     ready,
     stop: () => supervisor.stop(),
     terminate() {

@@ -4,10 +4,12 @@ import type { ApplicationName } from "../../deploy/applications";
 import type { ArtifactSource } from "../../deploy/contracts";
 import { LANE_FEES } from "../../deploy/parameters/lanes";
 import type { ProviderName } from "../../protocol/api/identity";
+import { announceWait } from "../../sdk/announceWait";
 import { readGameFile } from "../../sdk/command/gameFile";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
 import { Mutex } from "../../sdk/mutex";
+import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { LOCAL_APPLICATIONS } from "../applications";
 import { LOCAL } from "../differences";
 import { deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
@@ -62,7 +64,7 @@ export interface Playground {
 
 /**
  * Starts serving the web app, and then starts the local network and its site. The web app shows the startup progress in
- * the meantime.
+ * the meantime. Games can be played before the relayers and most services start, and it resolves once all of them run.
  */
 export async function startPlayground({ artifacts, front, ...given }: PlaygroundOptions): Promise<Playground> {
   const { onProgress, apps = LOCAL_APPLICATIONS } = given;
@@ -71,6 +73,10 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
   const stop = async (): Promise<void> => {
     for (const one of stops.splice(0).reverse()) await one();
   };
+  const waitFor = <Result>(what: string, work: Promise<Result>) => announceWait(what, work, onProgress);
+  const building = Promise.all([webApp.respondedAt, ensureBuilt("programs")]);
+  // A failure is reported after the deployment, which needs neither build.
+  building.catch(() => undefined);
   const shopkeeper = Wallet.createRandom();
   try {
     const options = {
@@ -85,9 +91,9 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
       laneFees: LANE_FEES,
       apps,
     };
-    const deployed = await deployLocalNetwork(options);
+    const deployed = await waitFor("the chains and their contracts", deployLocalNetwork(options));
     stops.push(() => deployed.stop());
-    const tokens = await createLocalTokens(deployed);
+    const tokens = await waitFor("the tokens", createLocalTokens(deployed));
     await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
     await fillFaucet(deployed, tokens);
     onProgress(
@@ -100,18 +106,27 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     stops.push(google.stop, apple.stop);
     const identity = { google: google.settings, apple: apple.settings };
     const origins = { origin: webApp.url, filesOrigin: webApp.filesOrigin };
+    await waitFor("the builds of the web app and the services", building);
+    // The site's first transactions depend on each other, so each would wait for its own blocks.
+    const { endpoint = { finalizesAtOnce: false } } = deployed.home;
+    endpoint.finalizesAtOnce = true;
     const starting = startLocalSite(deployed, tokens, { ...options, ...origins, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
-    const site = await starting;
-    onProgress("site: sequencer bond paid and games registered. Starting the sequencer, indexer and other services.");
-    // Once its services are running, the site mostly waits for blocks. The relayers start during that wait.
-    await site.listening();
-    const [network] = await Promise.all([deployed.start(), site.ready()]);
-    const faucet = queueRequests((address) => giveTestFunds(network, tokens, address));
+    const site = await waitFor("the site's checks and first transactions", starting);
+    onProgress(
+      "site: sequencer bond paid and games registered. Starting the sequencer, the sponsor and the web server.",
+    );
+    await site.playable();
+    endpoint.finalizesAtOnce = false;
+    const faucet = queueRequests((address) => giveTestFunds(deployed, tokens, address));
+    const whole = Promise.withResolvers<LocalNetwork>();
     await webApp.open(site, {
       giveTestFunds: faucet.forUser,
-      passDays: (days) => passTime(network, days * 86_400, webApp.moved),
+      passDays: async (days) => passTime(await whole.promise, days * 86_400, webApp.moved),
     });
+    onProgress(`${webApp.url}: turn-based games can be played. Starting the relayers and the other services.`);
+    const [network] = await Promise.all([waitFor("the relayers", deployed.start()), site.ready()]);
+    whole.resolve(network);
     onProgress(`${webApp.url}: ready for players`);
     const deploymentPath = resolve(given.directory, "home.json");
     let stocked: Promise<void> | undefined;

@@ -4,7 +4,7 @@ import { ZeroHash, concat, formatEther, getCreate2Address, keccak256 } from "eth
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
-import { CREATE2_PROXY } from "../../protocol/chains";
+import { CREATE2_PROXY, isLocalChain } from "../../protocol/chains";
 import { creationOf, needsGameId, withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
@@ -19,6 +19,7 @@ import { RelayerError } from "../../runtime/errors";
 import { openKey } from "../../runtime/signers/openKey";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
+import { LOCAL_POLL_MS } from "../../sdk/chain/awaitReceipt";
 import { samplesIn } from "../web/gameRoutes";
 import { GAS_PURPOSES } from "../sponsor/budget";
 import { SITE_FILES, type SiteConfig } from "./siteConfig";
@@ -179,7 +180,7 @@ async function sendAs(
     store: store.transactions,
     clock,
     fees,
-    pollMs: home.pollMs,
+    pollMs: isLocalChain(home.chainId) ? LOCAL_POLL_MS : home.pollMs,
   });
   await txManager.recover(signal);
   const reader = new EndpointQuorum({ ...chain, quorum: home.quorum, finality: home.finality });

@@ -15,6 +15,7 @@ import { SiteMetrics, mergeMetrics } from "./siteMetrics";
 
 const RESPONSE_TIMEOUT_MS = 5_000;
 const MAX_RESPONSE_BYTES = 4_000_000;
+const START_POLL_MS = 200;
 
 /** The status of one service in the supervisor's response to `GET /ready`. */
 export interface ServiceReport extends ReadinessReport {
@@ -37,8 +38,11 @@ export async function ask(url: string): Promise<{ readonly ok: boolean; readonly
   }
 }
 
-/** Runs a site's services as child processes, and serves `/health`, `/ready` and `/metrics` for all of them. */
-export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<Started> {
+/**
+ * Runs a site's services as child processes, and serves `/health`, `/ready` and `/metrics` for all of them.
+ * @param first The services that must be ready before any other one starts.
+ */
+export async function supervise(site: SiteConfig, deps: ProcessDeps, first: readonly string[] = []): Promise<Started> {
   // Each service is a subcommand of the script that this process runs. Links are resolved now, so that a service that
   // restarts after an upgrade or a rebuild still runs the same version as the others.
   const program = [...process.execArgv, realpathSync(process.argv[1] as string)];
@@ -79,7 +83,7 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
   return {
     address: await listen(api, site.monitor, "monitor.port"),
     parts: [
-      ...children.map(({ process }) => process.run.bind(process)),
+      (signal) => runInOrder(children, first, deps.clock, signal),
       (signal) => watchChecks(checks, { ...deps, metrics }, signal),
     ],
     finish: () => Promise.all(children.filter(({ stopsFirst }) => stopsFirst).map(({ process }) => process.finish())),
@@ -87,8 +91,41 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
   };
 }
 
+interface Child {
+  readonly name: string;
+  readonly url: string;
+  readonly ready: string;
+  readonly process: ServiceProcess;
+}
+
+/**
+ * Runs all services until `signal` aborts. If `first` names any, the others start when those are ready, and one after
+ * another, so that they leave CPU time for the first players.
+ */
+async function runInOrder(
+  children: readonly Child[],
+  first: readonly string[],
+  clock: ProcessDeps["clock"],
+  signal: AbortSignal,
+): Promise<void> {
+  const until = async (isDone: () => Promise<boolean>): Promise<void> => {
+    while (!signal.aborted && !(await isDone())) await clock.sleep(START_POLL_MS, signal).catch(() => undefined);
+  };
+  const early = children.filter(({ name }) => first.includes(name));
+  const running = early.map(({ process }) => process.run(signal));
+  for (const { url, ready } of early) await until(async () => (await ask(url + ready))?.ok === true);
+  for (const { url, ready, process } of children.filter((child) => !early.includes(child))) {
+    running.push(process.run(signal));
+    if (early.length === 0) continue;
+    await until(async () => process.lastEnd !== undefined || (await ask(url + ready)) !== undefined);
+  }
+  await Promise.all(running);
+}
+
 function reasonsOf(response: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
-  if (pid === undefined) return [`it ${lastEnd ?? "has not started"} and will be restarted`];
+  if (pid === undefined) {
+    return [lastEnd === undefined ? "it has not started yet" : `it ${lastEnd} and will be restarted`];
+  }
   if (response === undefined) {
     return [`it is starting or not responding${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
   }

@@ -8,12 +8,11 @@ import { bridgeToken } from "../../devnet/traffic/traffic";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { FaultyEndpoint } from "../../test/support/endpoints/faultyEndpoint";
 import { npmStart } from "../../test/support/processes/npmStart";
-import { ensureBuilt } from "../build/targets.cjs";
 import { usageOf } from "./processTree";
 import { record } from "./record";
 
 /**
- * Measures the process count, memory, disk writes and startup CPU time of `npm start`.
+ * Measures the process count, memory and disk writes of `npm start`.
  *
  * It then runs the same network without players or traffic, with two RPC providers per chain. It counts the RPC calls
  * from each process to each chain, and measures the CPU time of all processes, including the proxies that count the
@@ -38,16 +37,12 @@ const OPENING_MS = 180_000;
 
 const round = (value: number): number => Number(value.toFixed(2));
 
-/** Measures `npm start` itself, from a finished build: the CPU time of its start, and what it uses once it is idle. */
+/** Measures what `npm start` itself uses once it is idle. */
 async function measureFootprint() {
-  await Promise.all([ensureBuilt("devnet"), ensureBuilt("programs"), ensureBuilt("web")]);
   const network = npmStart(["--name", "bench-start"]);
   try {
-    await network.waitForLine(/Open http/);
-    const addressCpuSeconds = usageOf(network.pid).cpuSeconds;
     await network.waitForLine(/ready for players/);
-    const startCpuSeconds = usageOf(network.pid).cpuSeconds;
-    console.log(`npm start is ready after ${startCpuSeconds} CPU seconds. Waiting for its opening traffic to end...`);
+    console.log("npm start is ready. Waiting for its opening traffic to end...");
     await delay(OPENING_MS);
     const began = performance.now();
     const before = usageOf(network.pid);
@@ -58,8 +53,6 @@ async function measureFootprint() {
       processes,
       memoryMegabytes: Math.round(memoryMegabytes),
       writtenBytesPerSecond: Math.round((writtenBytes - before.writtenBytes) / seconds),
-      addressCpuSeconds,
-      startCpuSeconds,
     };
   } finally {
     await network.stop();

@@ -8,7 +8,8 @@ const { TARGETS, ensureBuilt } = require("./targets.cjs");
 
 /** The targets that each command needs. A command's own script is in the first one. */
 const COMMANDS = {
-  start: ["devnet", "web", "programs"],
+  // It builds the other two itself, while it deploys its contracts.
+  start: ["devnet"],
   trial: ["devnet", "programs"],
   rehearsal: ["devnet"],
   relayer: ["programs"],

@@ -1,6 +1,7 @@
 const { spawn } = require("node:child_process");
 const { once } = require("node:events");
 const { join, resolve } = require("node:path");
+const { addBrotli } = require("./brotli.cjs");
 const { buildIfStale } = require("./cache.cjs");
 const { requireLockedVersions } = require("./lockedVersions.cjs");
 
@@ -39,9 +40,12 @@ const TARGETS = {
   },
 };
 
+let hasLockedVersions = false;
+
 /** Runs a target's builder in a child process, so that no compiler is ever loaded into the calling program. */
 async function runBuilder({ title, builder }, draft) {
-  requireLockedVersions(ROOT);
+  if (!hasLockedVersions) requireLockedVersions(ROOT);
+  hasLockedVersions = true;
   // Standard output belongs to the calling program, whose output may be parsed.
   process.stderr.write(`Building ${title}...\n`);
   const child = spawn(process.execPath, ["--require", "tsx/cjs", ...builder, draft], {
@@ -50,7 +54,10 @@ async function runBuilder({ title, builder }, draft) {
     env: { ...process.env, NODE_ENV: "production", NODE_OPTIONS: "" },
     stdio: ["ignore", 2, 2],
   });
+  const stop = () => child.kill();
+  process.once("exit", stop);
   const [code] = await once(child, "exit");
+  process.off("exit", stop);
   if (code !== 0) {
     throw new Error(`Could not build ${title}. Fix the errors above, or run "npm ci" if a package is missing.`);
   }
@@ -58,8 +65,7 @@ async function runBuilder({ title, builder }, draft) {
 
 const builds = new Map();
 
-/** See `targets.d.cts`. */
-function ensureBuilt(name) {
+function buildOnce(name) {
   const target = TARGETS[name];
   if (!builds.has(name)) {
     builds.set(name, buildIfStale({ ...target, root: ROOT, build: (draft) => runBuilder(target, draft) }));
@@ -67,9 +73,25 @@ function ensureBuilt(name) {
   return builds.get(name);
 }
 
+let compressing;
+
+/** See `targets.d.cts`. */
+async function ensureBuilt(name) {
+  const folder = await buildOnce(name);
+  if (name !== "web") return folder;
+  compressing ??= addBrotli(folder);
+  await compressing;
+  return folder;
+}
+
+/** See `targets.d.cts`. */
+function webAppForLocalhost() {
+  return buildOnce("web");
+}
+
 /** See `targets.d.cts`. */
 async function builtProgram(name) {
   return join(await ensureBuilt("programs"), `${name}.js`);
 }
 
-module.exports = { TARGETS, builtProgram, ensureBuilt };
+module.exports = { TARGETS, builtProgram, ensureBuilt, webAppForLocalhost };

@@ -21,5 +21,8 @@ export const TARGETS: Readonly<Record<TargetName, Target>>;
  */
 export function ensureBuilt(name: TargetName): Promise<string>;
 
+/** Like `ensureBuilt("web")`, but does not add the Brotli versions of the files, which only help on a slow connection. */
+export function webAppForLocalhost(): Promise<string>;
+
 /** Builds the programs if necessary, and returns the absolute path of the script that Node must run. */
 export function builtProgram(name: "relayer" | "site"): Promise<string>;

@@ -7,4 +7,6 @@ import type * as Targets from "../build/targets.cjs";
 export const ensureBuilt: typeof Targets.ensureBuilt = async (name) =>
   join(BUILD_FOLDER, name === "web" ? name : "bin");
 
+export const webAppForLocalhost: typeof Targets.webAppForLocalhost = () => ensureBuilt("web");
+
 export const builtProgram: typeof Targets.builtProgram = async (name) => join(BUILD_FOLDER, "bin", `${name}.js`);

@@ -57,6 +57,16 @@ describe("BscEndpoint: local RPC server that emulates BSC", () => {
     expect(await balance()).to.equal("0x3");
   });
 
+  it("has finalized a transaction when it responds, but only while it is told to", async () => {
+    const finalBalance = async () => (await ask("eth_getBalance", payee, "finalized")).result;
+    endpoint.finalizesAtOnce = true;
+    await send();
+    expect(await finalBalance()).to.equal("0x1");
+    endpoint.finalizesAtOnce = false;
+    await send({ nonce: 1 });
+    expect(await balance()).to.equal("0x1");
+  });
+
   it("rejects a gas price or tip below the minimum", async () => {
     const low = rejection("transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000");
     expect(await send({ gasPrice: 50_000_000n })).to.deep.equal(low);

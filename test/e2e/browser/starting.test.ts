@@ -30,7 +30,7 @@ describe("Web app: while the local network is starting", () => {
       .waitFor();
     await page.getByRole("link", { name: "Back" }).click();
     front.done("the contracts");
-    await page.getByText("Current step: relayers and game server.").waitFor();
+    await page.getByText("Current step: the game server.").waitFor();
     const unused = (): Promise<void> => Promise.reject(new Error("not used"));
     await front.open((await playground()).site, { giveTestFunds: unused, passDays: unused });
     await page.locator('button:enabled:text("Play now")').waitFor();
