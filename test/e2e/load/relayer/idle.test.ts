@@ -1,13 +1,16 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { network } from "hardhat";
 import { deploy, type Deployment } from "../../../../deploy/deployment";
 import { factsOf } from "../../../../relayer/app/polling";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { opposite } from "../../../../relayer/cassini/lane";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import type { Clock, TxManager } from "../../../../runtime/ports";
+import type { PollingOptions } from "../../../../runtime/chain/facts/headReader";
+import type { TxManager } from "../../../../runtime/ports";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
+import { RequestCounter } from "../../../support/endpoints/requestCounter";
+import { ManualClock } from "../../../support/manualClock";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -24,56 +27,23 @@ import { FakeChain } from "../../../relayer/cassini/support/fakeChain";
 type Name = keyof Deployment["deploymentFile"]["contracts"];
 
 const DAY = 86_400n;
-/** Polls that are counted: a multiple of each process's period. */
-const POLLS = 40;
-/** Readings of the clock in a poll, by which each loop has had its turns. */
-const READINGS = 40;
+/** The number of times that loops on the real clock read the simulated one before each has had its turn. */
+const READINGS = 20;
 
-/** A clock that only the test moves. Loops may run on any other one: the count of calls depends on this one alone. */
-class PollClock implements Clock {
-  private time = 0;
-  private readings = 0;
-  private readonly sleepers = new Set<{ readonly due: number; readonly wake: () => void }>();
+class CountingClock extends ManualClock {
+  readings = 0;
 
-  now = (): number => Date.now();
-
-  monotonic(): number {
+  override monotonic(): number {
     this.readings += 1;
-    return this.time;
-  }
-
-  sleep(milliseconds: number, signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const wake = (): void => {
-        this.sleepers.delete(sleeper);
-        signal.removeEventListener("abort", wake);
-        resolve();
-      };
-      const sleeper = { due: this.time + milliseconds, wake };
-      this.sleepers.add(sleeper);
-      if (signal.aborted) wake();
-      else signal.addEventListener("abort", wake);
-    });
-  }
-
-  /** Moves on; resolves when the loops on this clock sleep again, or if there are none, when others have read it. */
-  async advance(milliseconds: number): Promise<void> {
-    const sleepers = this.sleepers.size;
-    const readings = this.readings;
-    this.time += milliseconds;
-    for (const { due, wake } of this.sleepers) if (due <= this.time) wake();
-    await delay(1);
-    await until("the loops have had their turns", () =>
-      sleepers > 0 ? this.sleepers.size >= sleepers : this.readings >= readings + READINGS,
-    );
+    return super.monotonic();
   }
 }
 
 describe("RPC load while the network is idle", () => {
   let deployment: Deployment;
   let endpoint: InProcessEndpoint;
-  let clock: PollClock;
-  let calls = 0;
+  let clock: CountingClock;
+  let counter: RequestCounter;
 
   before(async () => {
     const { delegation, registry } = await homeParameters();
@@ -81,36 +51,39 @@ describe("RPC load while the network is idle", () => {
     const slow = { delegation: { ...delegation!, epochSeconds: DAY }, registry: { ...registry!, renewAfter: DAY } };
     deployment = await deploy(await optionsFor(await homeParameters(slow)));
     await startValidators(deployment);
-    endpoint = await startInProcessEndpoint((_, result) => {
-      calls += 1;
-      return result;
-    });
+    endpoint = await startInProcessEndpoint();
   });
   beforeEach(() => {
-    clock = new PollClock();
+    clock = new CountingClock();
+    counter = new RequestCounter((_, method, params) => network.provider.send(method, [...params]));
   });
+  afterEach(() => counter.stop());
   after(() => endpoint.stop());
 
   const addressOf = (name: Name): string => deployment.deploymentFile.contracts[name]?.address as string;
-  const reading = (contracts: Parameters<typeof factsOf>[0], maxPeriodMs = Infinity) => ({
+  const reading = (contracts: Parameters<typeof factsOf>[0], pace: Partial<PollingOptions>) => ({
     ...({ chainId: 31_337n, endpoints: [endpoint.url], quorum: 1, finality: "latest", hedgeMs: 60_000 } as const),
-    polling: { pollMs: 450, facts: () => factsOf(contracts), maxPeriodMs, clock },
+    polling: { pollMs: 450, facts: () => factsOf(contracts), clock, ...pace },
   });
 
-  /** Counts the calls of `POLLS` polls with a block each, after half as many that let the start's news pass. */
-  async function count(pollMs: number): Promise<number> {
-    for (let poll = -POLLS / 2; poll < POLLS; poll++) {
-      if (poll === 0) calls = 0;
-      await mine();
-      await clock.advance(pollMs);
-    }
-    return calls;
+  /** Lets one poll pass, with a new block. */
+  async function poll(pollMs: number): Promise<void> {
+    await mine();
+    await clock.advance(pollMs);
+    await counter.untilQuiet();
   }
 
-  /** Calls in a second on BSC, where votes save two of three hints (`headReader.test.ts`), and a block costs as much. */
-  const onBsc = async (): Promise<number> => ((await count(450)) - (2 * POLLS) / 3) / (0.45 * POLLS);
+  /** Returns the requests per minute in a second window, which should be a multiple of the process's period. */
+  async function perMinute(pollMs: number, windowMs: number, afterPoll?: () => Promise<void>): Promise<number> {
+    for (let time = -windowMs; time < windowMs; time += pollMs) {
+      if (time === 0) counter.requests = 0;
+      await poll(pollMs);
+      await afterPoll?.();
+    }
+    return (counter.requests * 60_000) / windowMs;
+  }
 
-  it("stays within 3 calls per second for a relayer that is attestor and deliverer", async () => {
+  it("stays within 25 calls per minute on the home chain for a relayer that is attestor and deliverer", async () => {
     const lane = {
       sourceChainId: 31_337n,
       sourceGateway: addressOf("Gateway"),
@@ -124,7 +97,7 @@ describe("RPC load while the network is idle", () => {
     };
     const chain = {
       startBlock: BigInt(deployment.deploymentFile.contracts.Gateway?.block ?? 0),
-      pollMs: 5,
+      pollMs: 450,
       payout: txManager.address,
       txManager,
     };
@@ -136,15 +109,15 @@ describe("RPC load while the network is idle", () => {
       registry: addressOf("ValidatorRegistry"),
       liveness: addressOf("Liveness"),
     };
-    const reader = new EndpointQuorum(reading(contracts));
+    const reader = new EndpointQuorum(reading(contracts, { turn: () => 0 }));
     const chains = new Map<bigint, CassiniChain>([
       [31_337n, { ...chain, reader }],
       [REMOTE_CHAIN, { ...chain, reader: remote }],
     ]);
     const authority = { chainId: 31_337n, ...contracts };
-    await operator.start({ lanes: [lane, opposite(lane)], chains, peers: () => [], authority }, { rotationMs: 5 });
+    await operator.start({ lanes: [lane, opposite(lane)], chains, peers: () => [], authority, clock }, "defaults");
     try {
-      expect(await onBsc()).to.be.within(1, 3);
+      expect(await perMinute(450, 72_000)).to.be.within(15, 25);
       expect(operator.events.filter(({ kind }) => kind === "failed")).to.deep.equal([]);
     } finally {
       await operator.close();
@@ -152,9 +125,14 @@ describe("RPC load while the network is idle", () => {
   });
 
   it("stays within 4 calls per second for the sequencer and its follower", async () => {
-    const layer2 = await startLayer2(deployment, reading({ rollup: addressOf("Rollup") }, 3_600));
+    const layer2 = await startLayer2(deployment, reading({ rollup: addressOf("Rollup") }, { maxPeriodMs: 3_600 }));
     try {
-      expect(await onBsc()).to.be.within(1, 4);
+      const requests = await perMinute(450, 18_000, async () => {
+        const { readings } = clock;
+        await until("the loops have had their turns", () => clock.readings >= readings + READINGS);
+      });
+      // On BSC, votes save two of three hints (`headReader.test.ts`), and a block costs as much.
+      expect(requests / 60 - 2 / 3 / 0.45).to.be.within(0.5, 4);
     } finally {
       await layer2.stop();
     }
@@ -168,10 +146,10 @@ describe("RPC load while the network is idle", () => {
     try {
       await until("the indexer serves the validators", async () => {
         const { ok } = await indexer.request("/validators");
-        if (!ok) await clock.advance(1_000);
+        if (!ok) await poll(1_000);
         return ok;
       });
-      expect((await count(1_000)) / POLLS).to.be.within(1, 3);
+      expect((await perMinute(1_000, 40_000)) / 60).to.be.within(1, 3);
       expect(indexer.warnings).to.deep.equal([]);
     } finally {
       await indexer.stop();

@@ -1,13 +1,12 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { parseEther, type HDNodeWallet } from "ethers";
 import { LIVE_ACK_DELAY_MS } from "../../../../protocol/chains";
 import { factsOf } from "../../../../relayer/app/polling";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { RpcClient } from "../../../../runtime/chain/endpoints/rpc";
 import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
 import { mined } from "../../../../sdk/chain/mined";
 import { startInProcessNode } from "../../../support/endpoints/inProcessNode";
+import { RequestCounter } from "../../../support/endpoints/requestCounter";
 import { accountOf } from "../../../support/localAccounts";
 import { ManualClock } from "../../../support/manualClock";
 import { Operator, StorePeer, epochOf } from "../../../support/scenes/operators";
@@ -18,24 +17,21 @@ const HINT_CYCLE_MS = 12 * BLOCK_MS;
 const NAMES = ["alice", "bob", "carol", "dave"];
 const SENDERS = NAMES.map((_, index) => accountOf(2 + index));
 const LIMITS = { headerInterval: 4n, maxGas: 5_000_000n, maxBytes: 48_000n };
-/** The number of turns of the event loop without an open request after which every loop is waiting. */
-const QUIET_TURNS = 8;
-const { request } = RpcClient.prototype;
 
 /**
  * Four validators on two chains with a live network's timings, on a simulated clock. Each chain has two RPC providers.
- * The clock stands still while a request is open, so the counts do not depend on the machine's speed.
  */
 export class CountedNetwork {
   readonly operators = NAMES.map((name) => new Operator(name));
   private readonly clock = new ManualClock();
-  private requests = 0;
-  private readonly open = new Set<Promise<unknown>>();
+  private readonly counter: RequestCounter;
 
   private constructor(
     readonly home: RealChain,
     readonly remote: RealChain,
-  ) {}
+  ) {
+    this.counter = new RequestCounter((url, ...call) => (url === home.node.url ? home : remote).node.rpc(...call));
+  }
 
   static async start(): Promise<CountedNetwork> {
     const genesis = epochOf(1n, NAMES, BigInt(Math.floor(Date.now() / 1_000)) + 86_400n);
@@ -59,50 +55,27 @@ export class CountedNetwork {
     for (let left = milliseconds; left > 0; left -= BLOCK_MS) {
       await Promise.all([this.home, this.remote].map(({ node }) => node.rpc("evm_mine")));
       await this.clock.advance(BLOCK_MS);
-      await this.untilQuiet();
+      await this.counter.untilQuiet();
     }
   }
 
   /** Returns the mean number of requests that a validator makes during `action`. */
   async count(action: () => Promise<void>): Promise<number> {
-    this.requests = 0;
+    this.counter.requests = 0;
     await action();
-    return this.requests / NAMES.length;
+    return this.counter.requests / NAMES.length;
   }
 
   async stop(): Promise<void> {
-    RpcClient.prototype.request = request;
+    this.counter.stop();
     await Promise.all(this.operators.map((operator) => operator.close()));
     await Promise.all([this.home.stop(), this.remote.stop()]);
-  }
-
-  private async untilQuiet(): Promise<void> {
-    for (let quiet = 0; quiet < QUIET_TURNS; quiet = this.open.size === 0 ? quiet + 1 : 0) {
-      await Promise.allSettled(this.open);
-      await nextTurn();
-    }
-  }
-
-  /** Counts each request, and passes it straight to the node. Only an error needs the way through HTTP. */
-  private interceptRequests(): void {
-    const counted = (client: RpcClient, given: Parameters<typeof request>): Promise<unknown> => {
-      const [method, params] = given;
-      const { node } = this.home.node.url.endsWith(client.name) ? this.home : this.remote;
-      const response = node.rpc(method, params).catch(() => request.apply(client, given));
-      this.requests += 1;
-      this.open.add(response);
-      return response.finally(() => this.open.delete(response));
-    };
-    RpcClient.prototype.request = function (...given) {
-      return counted(this, given);
-    };
   }
 
   private async startValidators(): Promise<void> {
     const { home, remote, operators, clock } = this;
     // Hints follow the wall clock, so start at the same point of their cycle in every run.
     clock.block(HINT_CYCLE_MS - (clock.now() % HINT_CYCLE_MS));
-    this.interceptRequests();
     const lanes = [laneBetween(home, remote), laneBetween(remote, home)];
     const peers = operators.map((operator) => new StorePeer(operator.name, lanes, () => operator.store));
     const authority = { chainId: home.chainId, gateway: home.addresses.gateway };
