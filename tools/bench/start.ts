@@ -39,7 +39,7 @@ function copyOf(checkout: string): string {
 /** Starts a network, and has two guests play as soon as it says that they can. */
 async function measureStart(title: string, checkout: string): Promise<Timeline> {
   const began = performance.now();
-  const network = npmStart(["--port", "0"], checkout);
+  const network = npmStart([], checkout);
   const after = async (event: Promise<unknown>): Promise<Moment> => {
     await event;
     return { seconds: round((performance.now() - began) / 1_000), cpuSeconds: usageOf(network.pid).cpuSeconds };
