@@ -2,8 +2,11 @@ import { percentile } from "../../../devnet/traffic/observer";
 import type { Certification } from "./busyRollup";
 import { figuresOf, kindsPerMessage, rounded, sumOf, type Figures, type Observation } from "./figures";
 
-/** The phases, in the order in which they run. The last two may leave a relayer with a backlog. */
-export const PHASES = ["idle", "single", "rollup", "light", "steady", "burst"] as const;
+/**
+ * The phases, in the order in which they run. `idle` is not the first, because a new process still collects the garbage
+ * of its start. The last two may leave a relayer with a backlog.
+ */
+export const PHASES = ["single", "idle", "rollup", "light", "steady", "burst"] as const;
 export type Phase = (typeof PHASES)[number];
 export type Observations = Partial<Record<Phase, Observation>>;
 

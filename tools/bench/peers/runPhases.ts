@@ -18,7 +18,7 @@ const MESSAGE_PHASES: Readonly<Record<Exclude<Phase, "rollup">, (route: Route) =
   burst,
 };
 
-/** Runs each phase for both contestants at the same time, and prints our requests after it. */
+/** Runs each phase for both contestants at the same time, and then lists our requests. */
 export async function runPhases(
   phases: readonly Phase[],
   network: LocalNetwork,
@@ -34,7 +34,7 @@ export async function runPhases(
   const theirObservations: Observations = {};
   let certifying: Promise<Certification> | undefined;
   for (const phase of phases) {
-    console.log(`\nThe phase "${phase}" starts after ${Math.round(process.uptime())} s.`);
+    console.log(`The phase "${phase}" starts after ${Math.round(process.uptime())} s.`);
     if (phase === "rollup") certifying = keepRollupBusy?.();
     const observe = (route: Route) =>
       route.observe(async () => void (await (phase === "rollup" ? certifying : MESSAGE_PHASES[phase](route))));
@@ -44,7 +44,9 @@ export async function runPhases(
     ]);
     ourObservations[phase] = own;
     if (theirs !== undefined) theirObservations[phase] = theirs;
-    console.log(breakdownOf(phase, own, ourObservations));
+  }
+  for (const [phase, observed] of Object.entries(ourObservations)) {
+    console.log(`\n${breakdownOf(phase, observed, ourObservations)}`);
   }
   return {
     ours: summaryOf(ourObservations),

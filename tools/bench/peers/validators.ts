@@ -3,10 +3,9 @@ import { join } from "node:path";
 import { stringify } from "yaml";
 import { LOCAL } from "../../../devnet/differences";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
+import { LIVE_ACK_DELAY_MS } from "../../../protocol/chains";
 import { startProcess, type MeasuredProcess } from "./measuredProcess";
 import type { RequestMeter } from "./requestMeter";
-
-const LIVE_ACK_DELAY_MS = 60_000;
 
 export interface Validator {
   readonly process: MeasuredProcess;
