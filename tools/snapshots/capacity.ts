@@ -10,6 +10,7 @@ import { recorded } from "../bench/record";
 import { GAME_SECONDS, GAME_TRANSACTIONS } from "../bench/tables/game";
 import { code } from "../docs/blocks";
 import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
+import { peerParts } from "./peers";
 
 const DAY_SECONDS = 86_400;
 /** BSC's minimum gas price of 0.05 gwei, in BNB. */
@@ -56,8 +57,8 @@ export function snapshotCapacity(check: boolean): boolean {
 }
 
 /**
- * Returns the pages that quote the rollup's rates or capacity, by path. Their generated parts are computed from the
- * rates and from the recorded benchmarks.
+ * Returns the pages that quote the rollup's rates and capacity or a relayer's costs, by path. Their generated parts are
+ * computed from the rates and from the recorded benchmarks.
  */
 export function capacityPages(): ReadonlyMap<string, string> {
   const tables = TABLES.parse(recorded("tables"));
@@ -71,8 +72,14 @@ export function capacityPages(): ReadonlyMap<string, string> {
     scale: scaleTable(tables, layer2),
     rates: ratesTable(),
     follower: followerTables(layer2),
+    ...peerParts(),
   };
-  const pages = ["README.md", "docs/guides/operate/capacity.md", "docs/specification/rollup-settlement.md"];
+  const pages = [
+    "README.md",
+    "docs/guides/deploy/rpc-providers.md",
+    "docs/guides/operate/capacity.md",
+    "docs/specification/rollup-settlement.md",
+  ];
   return new Map(pages.map((page) => [page, withParts(page, parts)]));
 }
 
