@@ -99,8 +99,8 @@ export interface Awaited {
 }
 
 /** The longest wait between two steps of a loop. */
-export const MAX_WAIT_MS = 60_000;
-/** The same for a loop that waits for signatures in a shared database. */
+const MAX_WAIT_MS = 60_000;
+/** The same for a loop that waits for lane headers or signatures in a shared database. */
 const SHARED_WAIT_MS = 1_000;
 
 /** The state and dependencies that all loops of the relayer's messaging module (Cassini) share. */
@@ -156,7 +156,7 @@ export class CassiniRun {
       await clock.sleep(pauseMs, signal);
       await reader.untilStale({ facts: names, since }, signal);
     });
-    // Another process may store a peer's signature without announcing it.
+    // Another process may store a lane header or a peer's signature without announcing it.
     const maxMs = listener !== undefined && store.isShared ? SHARED_WAIT_MS : MAX_WAIT_MS;
     const due = clock.sleep(Math.min(dueMs, maxMs), signal);
     const announced = listener === undefined ? [] : [listener.wait(MAX_WAIT_MS, signal)];

@@ -3,7 +3,7 @@ import { Notifier } from "../../runtime/async/notifier";
 import type { AttestationPeer, AttestationSigner, TxManager } from "../../runtime/ports";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { Attestor } from "./attestor/attestor";
-import { MAX_WAIT_MS, type CassiniChain, type CassiniRun } from "./cassiniRun";
+import type { CassiniChain, CassiniRun } from "./cassiniRun";
 import { Collector } from "./attestor/collector";
 import { Deliverer } from "./deliverer/deliverer";
 import { DEFAULT_LIMITS } from "./deliverer/deliveryPlan";
@@ -80,7 +80,8 @@ export class LaneLoops {
     });
     const listener = this.watched.listen();
     const step = async (until: AbortSignal): Promise<void> => {
-      if (!(await attestor.step(until))) await listener.wait(MAX_WAIT_MS, until);
+      if (await attestor.step(until)) return;
+      await run.wait({ facts: [], since: clock.monotonic(), pauseMs: 0, dueMs: Infinity, listener }, until);
     };
     return run.loop("attestor", step, { lane });
   }
