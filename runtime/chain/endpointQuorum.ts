@@ -37,6 +37,7 @@ import type { VerifiedHeader } from "./finality/verifyHeader";
 import { EndpointPool, countOperators, type Endpoint, type EndpointPoolOptions } from "./endpoints/endpointPool";
 import { notFinalYet, type FinalBlocks } from "./finality/finalBlocks";
 import { HeadReader, type HeadSource, type PollingOptions } from "./facts/headReader";
+import type { ViewResponse } from "./facts/viewCache";
 import { LogReader, type LogQuery } from "./logs/logReader";
 import { median } from "./endpoints/median";
 import { ProvenCalls } from "./state/provenCalls";
@@ -239,24 +240,30 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
     }
   }
 
-  call(to: string, data: string, signal: AbortSignal, gasLimit?: bigint): Promise<string> {
-    return this.callInTurn(to, data, this.nextTurn(), signal, gasLimit);
+  async call(to: string, data: string, signal: AbortSignal, gasLimit?: bigint): Promise<string> {
+    return (await this.callInTurn(to, data, this.nextTurn(), signal, gasLimit)).result;
   }
 
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string> {
     if (this.heads === undefined) return this.call(to, data, signal);
-    const ask = (turn: number): Promise<string> => this.callInTurn(to, data, turn, unaborted());
+    const ask = (turn: number): Promise<ViewResponse> => this.callInTurn(to, data, turn, unaborted());
     return orAborted(this.heads.views.get(to, data, ask), signal);
   }
 
-  private async callInTurn(to: string, data: string, turn: number, signal: AbortSignal, gas?: bigint): Promise<string> {
+  private async callInTurn(
+    to: string,
+    data: string,
+    turn: number,
+    signal: AbortSignal,
+    gas?: bigint,
+  ): Promise<ViewResponse> {
     const call = { to, data, ...(gas !== undefined && { gas: toQuantity(gas) }) };
+    const ask = async (endpoint: Endpoint, abort: AbortSignal): Promise<ViewResponse> => ({
+      result: bytes(await endpoint.ask("eth_call", [call, "latest"], abort), "eth_call"),
+      provider: countOperators(this.pool.endpoints) > 1 ? endpoint.operator : undefined,
+    });
     try {
-      return await this.pool.first(
-        async (endpoint, abort) => bytes(await endpoint.ask("eth_call", [call, "latest"], abort), "eth_call"),
-        signal,
-        turn,
-      );
+      return await this.pool.first(ask, signal, turn);
     } catch (error) {
       throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `Could not call contract ${to}`);
     }

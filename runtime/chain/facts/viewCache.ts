@@ -7,15 +7,21 @@ const MAX_ENTRIES = 1_024;
 /** A confirmed response is kept this many times as long as one that rests on a single endpoint. */
 const CONFIRMED_FACTOR = 25;
 
-/** Makes a call, starting with the endpoint at index `turn`. */
-type Ask = (turn: number) => Promise<string>;
+export interface ViewResponse {
+  readonly result: string;
+  /** The RPC provider that has responded. Undefined if the chain has only one, which is then trusted. */
+  readonly provider: string | undefined;
+}
+
+/** Makes a call, starting with the endpoint at index `turn`. Another one responds if that one fails or is slow. */
+type Ask = (turn: number) => Promise<ViewResponse>;
 
 interface Entry {
   readonly address: string;
   /** The fact that the view reports. Undefined if the view may also depend on the time or on other contracts. */
   readonly fact: Fact | undefined;
   readonly turn: number;
-  readonly response: Promise<string>;
+  readonly response: Promise<ViewResponse>;
   /** The monotonic time at which the response expires. */
   until: number;
   /** True if the contract may have changed since the response was requested. */
@@ -25,7 +31,7 @@ interface Entry {
 /**
  * Caches the responses of single endpoints to view calls until the fact that they report changes.
  *
- * An endpoint may lag or lie, so a response expires soon, and the next endpoint is then asked. If two endpoints agree
+ * An endpoint may lag or lie, so a response expires soon, and the next endpoint is then asked. If two providers agree
  * on a fact, their response is kept for much longer.
  */
 export class ViewCache {
@@ -38,12 +44,12 @@ export class ViewCache {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
-  get(to: string, data: string, ask: Ask): Promise<string> {
+  async get(to: string, data: string, ask: Ask): Promise<string> {
     const address = to.toLowerCase();
     const key = `${address} ${data}`;
     const now = this.clock.monotonic();
     const before = this.entries.get(key);
-    if (before !== undefined && !before.isStale && now < before.until) return before.response;
+    if (before !== undefined && !before.isStale && now < before.until) return (await before.response).result;
 
     const selector = data.slice(0, 10);
     const fact = this.facts().find((each) => isHeldBy(each, address) && each.views?.includes(selector));
@@ -56,7 +62,7 @@ export class ViewCache {
     });
     // After a change, more changes are likely, so a second opinion is not worth a request yet.
     if (fact !== undefined && before?.isStale !== true) this.confirm(entry, before?.response ?? ask(turn + 1), now);
-    return entry.response;
+    return (await entry.response).result;
   }
 
   /** Discards the responses that report these facts, and all other responses of their contracts that report no fact. */
@@ -68,10 +74,11 @@ export class ViewCache {
     }
   }
 
-  private confirm(entry: Entry, other: Promise<string>, askedAt: number): void {
+  private confirm(entry: Entry, other: Promise<ViewResponse>, askedAt: number): void {
     Promise.all([entry.response, other]).then(
       ([first, second]) => {
-        if (first === second) entry.until = askedAt + CONFIRMED_FACTOR * this.lifetimeMs;
+        const isIndependent = first.provider === undefined || first.provider !== second.provider;
+        if (isIndependent && first.result === second.result) entry.until = askedAt + CONFIRMED_FACTOR * this.lifetimeMs;
       },
       () => undefined,
     );

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import type { HeadReader, PollingOptions } from "../../../../runtime/chain/facts/headReader";
+import type { ViewResponse } from "../../../../runtime/chain/facts/viewCache";
 import type { Fact } from "../../../../runtime/ports";
 import { EPOCH_VIEW, GATEWAY, LANE_VIEW, POLL_MS, ROLLUP, ROTATED, SENT, WatchedChain, logAt } from "./watchedChain";
 
@@ -251,9 +252,9 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
       const results: string[] = [];
       repeat(async () => {
         const since = chain.clock.monotonic();
-        const ask = async (turn: number): Promise<string> => {
+        const ask = async (turn: number): Promise<ViewResponse> => {
           asked.push(data);
-          return respond(turn);
+          return { result: respond(turn), provider: `${turn % 2}` };
         };
         results.push(await heads.views.get(GATEWAY, data, ask));
         await chain.clock.sleep(POLL_MS, stop.signal);
@@ -318,7 +319,7 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
     it("does not keep a failure", async () => {
       const { views } = chain.reader();
       await views.get(GATEWAY, LANE_VIEW, () => Promise.reject(new Error("silent"))).catch(thrown);
-      expect(await views.get(GATEWAY, LANE_VIEW, async () => "0x01")).to.equal("0x01");
+      expect(await views.get(GATEWAY, LANE_VIEW, async () => ({ result: "0x01", provider: "0" }))).to.equal("0x01");
     });
   });
 });
