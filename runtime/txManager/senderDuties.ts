@@ -46,7 +46,10 @@ export interface DutyStatus {
 }
 
 const DUTIES = Object.keys(SENDER_DUTIES) as readonly SenderDuty[];
-/** Interval of the probes that read a block. A block can be cached for ten seconds, so the sum stays below the limit. */
+/**
+ * Interval of the probes that read a block. A process with a standby caches a block for at most ten seconds, so the sum
+ * stays below the limit.
+ */
 const BLOCK_PROBE_MS = 2_000;
 /** Interval of the probes that cause a request to another program. */
 const PROBE_MS = 5_000;
