@@ -89,7 +89,8 @@ export function pollingOf(
     rollup: rollup?.address,
   });
   const isSequencer = roles.sequencer && rollup !== undefined;
-  const hasPeers = usesSignatures || roles.watchtower;
+  // The sponsor runs with only the challenger's role.
+  const hasPeers = roles.attestor || roles.deliverer || roles.certifier || roles.watchtower;
   const maxPeriodMs = Math.min(
     isSequencer ? SEQUENCER_PERIOD_MS : Infinity,
     "sqlite" in config.store ? Infinity : SHARED_PERIOD_MS,
