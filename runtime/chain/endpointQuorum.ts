@@ -247,7 +247,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, FactReader, Sta
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string> {
     if (this.heads === undefined) return this.call(to, data, signal);
     const ask = (turn: number): Promise<ViewResponse> => this.callInTurn(to, data, turn, unaborted());
-    return orAborted(this.heads.views.get(to, data, ask), signal);
+    return orAborted(this.heads.view(to, data, ask), signal);
   }
 
   private async callInTurn(

@@ -5,7 +5,7 @@ import { RateLimit } from "../../http/rateLimit";
 import type { ChainLog, Fact, FactReader, FinalWait, ViewWait, VerifiedBlock } from "../../ports";
 import { FactChanges, lowest } from "./factChanges";
 import { PollSchedule, type PollingPace } from "./pollSchedule";
-import { ViewCache } from "./viewCache";
+import { ViewCache, type AskView } from "./viewCache";
 import { Waiters } from "./waiters";
 import { contractsOf, isChangedBy, isHeldBy, type WatchedFact } from "./watchedFact";
 
@@ -46,7 +46,7 @@ const VIEW_LIFETIME_IN_SWEEPS = 0.9;
 export class HeadReader implements FactReader {
   /** True if the latest hint has reported no logs. */
   isQuiet = false;
-  readonly views: ViewCache;
+  private readonly views: ViewCache;
   private readonly schedule: PollSchedule;
   private readonly changes = new FactChanges();
   private readonly waiters: Waiters;
@@ -81,6 +81,14 @@ export class HeadReader implements FactReader {
   /** Returns the final block, after making the requests that are due. These continue even if the caller aborts. */
   newest(signal: AbortSignal): Promise<VerifiedBlock> {
     return orAborted(this.current(), signal);
+  }
+
+  /** Returns a view's response from the cache, or by `ask`. */
+  async view(to: string, data: string, ask: AskView): Promise<string> {
+    // Hints and sweeps begin with the first final block, so an earlier response could miss a change.
+    if (this.hintFrom === undefined) await this.current().catch(() => undefined);
+    if (this.hintFrom === undefined) return (await ask(0)).result;
+    return this.views.get(to, data, ask);
   }
 
   untilFinal({ facts, after, interval = 1n, timeoutMs }: FinalWait, signal: AbortSignal): Promise<void> {
@@ -219,7 +227,8 @@ export class HeadReader implements FactReader {
     this.changes.addRoot(contract, block.number, proven?.storageRoot);
     for (const fact of facts) {
       const state = fact.slot === undefined ? proven?.storageRoot : proven?.values[slots.indexOf(fact.slot)];
-      if (state === undefined || state !== this.swept.get(fact.name)) this.discardViews([fact]);
+      const before = this.swept.has(fact.name) ? this.swept.get(fact.name) : state;
+      if (state === undefined || state !== before) this.discardViews([fact]);
       this.swept.set(fact.name, state);
     }
   }

@@ -14,7 +14,7 @@ export interface ViewResponse {
 }
 
 /** Makes a call, starting with the endpoint at index `turn`. Another one responds if that one fails or is slow. */
-type Ask = (turn: number) => Promise<ViewResponse>;
+export type AskView = (turn: number) => Promise<ViewResponse>;
 
 interface Entry {
   readonly address: string;
@@ -44,7 +44,7 @@ export class ViewCache {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
-  async get(to: string, data: string, ask: Ask): Promise<string> {
+  async get(to: string, data: string, ask: AskView): Promise<string> {
     const address = to.toLowerCase();
     const key = `${address} ${data}`;
     const now = this.clock.monotonic();

@@ -256,7 +256,7 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
           asked.push(data);
           return { result: respond(turn), provider: `${turn % 2}` };
         };
-        results.push(await heads.views.get(GATEWAY, data, ask));
+        results.push(await heads.view(GATEWAY, data, ask));
         await chain.clock.sleep(POLL_MS, stop.signal);
         await heads.untilStale({ facts: [fact], since }, stop.signal);
       });
@@ -316,10 +316,19 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
       expect(asked).to.have.length(5);
     });
 
+    it("keeps no response from before the first final block", async () => {
+      chain.failure = new Error("no quorum");
+      const heads = chain.reader();
+      await heads.view(GATEWAY, LANE_VIEW, async () => ({ result: "0x01", provider: undefined }));
+      expect(await heads.view(GATEWAY, LANE_VIEW, async () => ({ result: "0x02", provider: undefined }))).to.equal(
+        "0x02",
+      );
+    });
+
     it("does not keep a failure", async () => {
-      const { views } = chain.reader();
-      await views.get(GATEWAY, LANE_VIEW, () => Promise.reject(new Error("silent"))).catch(thrown);
-      expect(await views.get(GATEWAY, LANE_VIEW, async () => ({ result: "0x01", provider: "0" }))).to.equal("0x01");
+      const heads = chain.reader();
+      await heads.view(GATEWAY, LANE_VIEW, () => Promise.reject(new Error("silent"))).catch(thrown);
+      expect(await heads.view(GATEWAY, LANE_VIEW, async () => ({ result: "0x01", provider: "0" }))).to.equal("0x01");
     });
   });
 });
