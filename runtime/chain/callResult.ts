@@ -1,5 +1,14 @@
+import { LRUCache } from "lru-cache";
 import type { AbiTypes, ContractAbi, FunctionName, ParsedError, Returned, ErrorName } from "../../protocol/contractAbi";
 import { RelayerError, ContractRevert } from "../errors";
+
+/** The total length of the return data whose decoded form is kept, per contract. */
+const DECODED_CHARACTERS = 128 * 1_024;
+/** Loops read the same cached responses again and again. Decoded results are frozen, so callers can share them. */
+const decoded = new WeakMap<object, LRUCache<string, { readonly value: unknown }>>();
+
+const newCache = (): LRUCache<string, { readonly value: unknown }> =>
+  new LRUCache({ maxSize: DECODED_CHARACTERS, sizeCalculation: (_, key) => key.length });
 
 /**
  * Decodes the return data of a view function. Malformed data is treated as a fault of the RPC endpoint and throws a
@@ -10,8 +19,14 @@ export function decodeCallResult<Abi extends AbiTypes, Name extends FunctionName
   name: Name,
   returnData: string,
 ): Returned<Abi, Name> {
+  const cache = decoded.getOrInsertComputed(contract, newCache);
+  const key = `${name} ${returnData}`;
+  const known = cache.get(key);
+  if (known !== undefined) return known.value as Returned<Abi, Name>;
   try {
-    return contract.decodeReturned(name, returnData);
+    const value = contract.decodeReturned(name, returnData);
+    cache.set(key, { value });
+    return value;
   } catch (cause) {
     throw new RelayerError("ENDPOINT_UNAVAILABLE", `An RPC endpoint returned a malformed response to ${name}.`, {
       retriable: true,

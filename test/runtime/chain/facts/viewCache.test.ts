@@ -1,6 +1,7 @@
 import { expect } from "chai";
+import { network } from "hardhat";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { listenForRpc } from "../../../support/endpoints/loopback";
+import { listenForRpc, type RpcCall } from "../../../support/endpoints/loopback";
 import { ManualClock } from "../../../support/manualClock";
 import { FACTS, GATEWAY, LANE_VIEW, POLL_MS } from "./watchedChain";
 
@@ -22,11 +23,20 @@ describe("ViewCache: confirming a view", () => {
   /** Starts a provider for each function, and returns a function that reads a view through all of them. */
   async function viewThrough(...providers: readonly (() => string)[]): Promise<() => Promise<string>> {
     for (const respond of providers) {
-      servers.push(await listenForRpc(async ({ method }) => (method === "eth_chainId" ? "0x7a69" : respond())));
+      const serve = async ({ method, params }: RpcCall): Promise<unknown> =>
+        method === "eth_call" ? respond() : network.provider.send(method, [...params]);
+      servers.push(await listenForRpc(serve));
     }
     const endpoints = servers.map(({ url }) => url);
     const polling = { pollMs: POLL_MS, facts: () => FACTS, clock };
-    const reader = new EndpointQuorum({ chainId: 31_337n, endpoints, quorum: 1, penaltyMs: 0, polling });
+    const reader = new EndpointQuorum({
+      chainId: 31_337n,
+      endpoints,
+      quorum: 1,
+      finality: "latest",
+      penaltyMs: 0,
+      polling,
+    });
     return () => reader.cachedCall(GATEWAY, LANE_VIEW, signal);
   }
 
