@@ -61,7 +61,7 @@ function fileWith(text: string): string {
 const GUEST = namedWallet("guest of the tasks").address;
 const VALIDATOR = namedWallet("validator").address;
 const NEW_TOKEN = { name: "New", symbol: "NEW" };
-const ROUND = { start: "1000000000", end: "9999999999" };
+const ROUND = { start: "1000000000", end: `${Math.floor(Date.now() / 1_000) + 365 * 86_400}` };
 
 /** For each checked parameter, the arguments with which its task would pay `to`. */
 const CHECKED: Readonly<Record<string, (to: string) => object>> = {
