@@ -11,6 +11,7 @@ import { LOCAL } from "../differences";
 import { freePort } from "../nodes/nodes";
 import { rejectWebsites } from "../rejectWebsites.cjs";
 import type { Controls } from "./controlRoutes";
+import { frontRoutes } from "./frontRoutes";
 
 /** The web app's default port. If it is in use, another port is chosen. */
 const PORT = 7_480;
@@ -68,10 +69,9 @@ export async function startFront(port = PORT, name = NAME): Promise<Front> {
   let opened: { readonly site: Upstreams; readonly controls: Controls | undefined } | undefined;
   const origin = `http://localhost:${chosen}`;
   const filesOrigin = `http://127.0.0.1:${chosen}`;
-  const own = webAppForLocalhost().then(async (appDirectory) => {
-    const { frontRoutes } = await import("./frontRoutes");
-    return frontRoutes({ origin, filesOrigin, appDirectory, network: () => network }, () => opened?.controls);
-  });
+  const own = webAppForLocalhost().then((appDirectory) =>
+    frontRoutes({ origin, filesOrigin, appDirectory, network: () => network }, () => opened?.controls),
+  );
   own.catch(() => undefined);
   // This timeout is shorter than the web server's keep-alive timeout.
   const agent = new Agent({ keepAlive: true, timeout: 4_000 });
