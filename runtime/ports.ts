@@ -102,6 +102,8 @@ export type Fact =
   | "liveness"
   | "rollup"
   | "channels"
+  /** The parameters that contracts were deployed with. */
+  | "constants"
   /** Everything that the indexer stores. */
   | "index";
 

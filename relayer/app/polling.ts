@@ -29,6 +29,13 @@ function selectorsOf<Abi extends AbiTypes>(abi: ContractAbi<Abi>, names: readonl
   return names.map((name) => abi.getFunction(name).selector);
 }
 
+const constants = (views: readonly string[]): Omit<WatchedFact, "addresses"> => ({
+  name: "constants",
+  events: [],
+  views,
+  needsFinality: false,
+});
+
 /** Defines the facts that the given contracts hold. */
 export function factsOf({ gateway, registry, liveness, rollup, channels }: Contracts): readonly WatchedFact[] {
   const heldBy = (address: string | undefined, fact: Omit<WatchedFact, "addresses">): readonly WatchedFact[] =>
@@ -51,24 +58,19 @@ export function factsOf({ gateway, registry, liveness, rollup, channels }: Contr
     }),
     ...heldBy(liveness, {
       name: "liveness",
-      views: selectorsOf(LIVENESS, [
-        "PERIOD",
-        "SLOTS",
-        "openPeriod",
-        "closableAt",
-        "checkOf",
-        "lastCheckedBlock",
-        "missedOf",
-        "ATTESTATIONS_PER_CHECK",
-        "MAX_MISSED_CHECKS",
-      ]),
+      views: selectorsOf(LIVENESS, ["openPeriod", "closableAt", "checkOf", "lastCheckedBlock", "missedOf"]),
       needsFinality: false,
     }),
     ...heldBy(rollup, {
       name: "rollup",
-      views: selectorsOf(ROLLUP, ["head", "l1QueueEntryOf", "posterOf", "BOND", "OPEN_SECONDS", "CHALLENGE_SECONDS"]),
+      views: selectorsOf(ROLLUP, ["head", "l1QueueEntryOf", "posterOf"]),
       needsFinality: true,
     }),
+    ...heldBy(
+      liveness,
+      constants(selectorsOf(LIVENESS, ["PERIOD", "SLOTS", "ATTESTATIONS_PER_CHECK", "MAX_MISSED_CHECKS"])),
+    ),
+    ...heldBy(rollup, constants(selectorsOf(ROLLUP, ["BOND", "OPEN_SECONDS", "CHALLENGE_SECONDS"]))),
     ...heldBy(channels, { name: "channels", needsFinality: true }),
   ];
 }

@@ -220,7 +220,7 @@ export class HeadReader implements FactReader {
   }
 
   private async prove(contract: string, block: VerifiedBlock): Promise<void> {
-    const facts = this.options.facts().filter((fact) => isHeldBy(fact, contract));
+    const facts = this.options.facts().filter((fact) => isHeldBy(fact, contract) && fact.events?.length !== 0);
     const slots = facts.flatMap(({ slot }) => slot ?? []);
     // Without a proof, everything counts as changed.
     const proven = await this.source.storage(contract, slots, block).catch(() => undefined);

@@ -4,7 +4,10 @@ import type { ChainLog, Fact } from "../../ports";
 export interface WatchedFact {
   readonly name: Fact;
   readonly addresses: readonly string[];
-  /** The first topics of the events that change the fact. If absent, every event of its contracts does. */
+  /**
+   * The first topics of the events that change the fact. If absent, every event of its contracts does.
+   * If it is empty, the fact never changes.
+   */
   readonly events?: readonly string[];
   /**
    * The selectors of the views that report the fact. They are cached for minutes, so each must depend only on its own

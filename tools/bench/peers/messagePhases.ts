@@ -10,6 +10,8 @@ const SETTLE_MS = 8_000;
 /** Pauses differ by multiples of this step, so that messages are sent at different points of a polling interval. */
 const SHIFT_MS = 1_100;
 const SHIFTS = 4;
+/** Enough for most validators to have had a turn on each chain. */
+const WARM_UP_MESSAGES = 6;
 const BURST_MESSAGES = 200;
 /** A relayer that has not delivered a burst in this time is measured by the messages that it did deliver. */
 const BURST_MS = 40_000;
@@ -18,10 +20,12 @@ async function complete(route: Route): Promise<void> {
   await route.until("the delivery and acknowledgment of all messages", () => route.completed === route.sent.length);
 }
 
-/** Sends the first message, which initializes storage slots and fills caches. */
+/** Sends the first messages, which initialize storage slots, open connections and fill caches. */
 export async function warmUp(route: Route): Promise<void> {
-  await route.send(1, { isUrgent: true });
-  await complete(route);
+  for (let count = 0; count < WARM_UP_MESSAGES; count++) {
+    await route.send(1, { isUrgent: true });
+    await complete(route);
+  }
   await route.pause(SETTLE_MS);
 }
 

@@ -2,7 +2,18 @@ import { expect } from "chai";
 import type { HeadReader, PollingOptions } from "../../../../runtime/chain/facts/headReader";
 import type { ViewResponse } from "../../../../runtime/chain/facts/viewCache";
 import type { Fact } from "../../../../runtime/ports";
-import { EPOCH_VIEW, GATEWAY, LANE_VIEW, POLL_MS, ROLLUP, ROTATED, SENT, WatchedChain, logAt } from "./watchedChain";
+import {
+  CONSTANT_VIEW,
+  EPOCH_VIEW,
+  GATEWAY,
+  LANE_VIEW,
+  POLL_MS,
+  ROLLUP,
+  ROTATED,
+  SENT,
+  WatchedChain,
+  logAt,
+} from "./watchedChain";
 
 const MINUTE_MS = 60_000;
 const SWEEP_MS = 24_000;
@@ -263,11 +274,12 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
       return results;
     }
 
-    /** Starts loops for both views, and waits until two endpoints have confirmed them. */
+    /** Starts loops for three views, and waits until two endpoints have confirmed them. */
     async function settled(options: Partial<PollingOptions> = IN_TURN): Promise<void> {
       const heads = chain.reader(options);
       view(heads, "lanes", LANE_VIEW);
       view(heads, "epoch", EPOCH_VIEW);
+      view(heads, "constants", CONSTANT_VIEW);
       await chain.clock.advance(2 * SWEEP_MS + 1_000);
       asked = [];
     }
@@ -279,7 +291,7 @@ describe("HeadReader: reading a chain only when a fact has changed or a sweep is
     it("asks for a view once in nine minutes while nothing changes", async () => {
       await settled();
       await chain.clock.advance(10 * MINUTE_MS);
-      expect(asked).to.have.members([LANE_VIEW, EPOCH_VIEW]);
+      expect(asked).to.have.members([LANE_VIEW, EPOCH_VIEW, CONSTANT_VIEW]);
     });
 
     for (const [event, topic, views] of [

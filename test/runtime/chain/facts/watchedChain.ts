@@ -16,11 +16,13 @@ export const SENT = `0x${"01".repeat(32)}`;
 export const ROTATED = `0x${"02".repeat(32)}`;
 export const LANE_VIEW = "0x00000001";
 export const EPOCH_VIEW = "0x00000002";
+export const CONSTANT_VIEW = "0x00000004";
 
 export const FACTS: readonly WatchedFact[] = [
   { name: "lane headers", addresses: [GATEWAY], events: [SENT], needsFinality: true },
   { name: "lanes", addresses: [GATEWAY], views: [LANE_VIEW], needsFinality: false },
   { name: "epoch", addresses: [GATEWAY], events: [ROTATED], views: [EPOCH_VIEW], slot: ZeroHash, needsFinality: true },
+  { name: "constants", addresses: [GATEWAY], events: [], views: [CONSTANT_VIEW], needsFinality: false },
   { name: "rollup", addresses: [ROLLUP], needsFinality: true },
 ];
 
