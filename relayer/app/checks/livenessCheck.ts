@@ -23,6 +23,7 @@ interface Contracts {
  */
 export function livenessCheck(access: ChainAccess, contracts: Contracts, signers: readonly string[]): StateCheck {
   const { subject, labels } = onChain(access.config);
+  const settled = new Set<bigint>();
   return {
     name: "liveness checks",
     subject,
@@ -33,7 +34,7 @@ export function livenessCheck(access: ChainAccess, contracts: Contracts, signers
       const { account } = await readOwnValidator(access, contracts.registry, signers, signal);
       const closed = Number((await view("missedOf", account)) / (await view("ATTESTATIONS_PER_CHECK")));
       const limit = Number(await view("MAX_MISSED_CHECKS"));
-      const open = await missedInOpenPeriods(access, contracts, signers, signal);
+      const open = await missedInOpenPeriods(access, contracts, signers, settled, signal);
       const summary = `missed ${closed} recent liveness checks in closed periods, and ${open} in open ones`;
       return {
         summary,
@@ -52,26 +53,37 @@ export function livenessCheck(access: ChainAccess, contracts: Contracts, signers
   };
 }
 
-/** The current slot is left out, because signatures are still being added to its liveness check. */
+/**
+ * The current slot is left out, because signatures are still being added to its liveness check.
+ * @param settled The slots that can no longer count as missed, which are not read again. This function updates it.
+ */
 async function missedInOpenPeriods(
   access: ChainAccess,
   { registry, liveness }: Contracts,
   signers: readonly string[],
+  settled: Set<bigint>,
   signal: AbortSignal,
 ): Promise<number> {
   const view = access.views(LIVENESS, liveness, signal);
   const first = (await view("openPeriod")) * (await view("SLOTS"));
   const current = await view("currentSlot");
   const sets = new Map<bigint, readonly string[]>();
-  let missed = 0;
-  for (let slot = current - 1n; slot >= first && current - slot <= MAX_SLOTS; slot--) {
+  const isMissed = async (slot: bigint): Promise<boolean> => {
     const { epoch, signed } = await view("checkOf", slot);
-    if (epoch === 0n) continue;
+    if (epoch === 0n) return false;
     const set =
       sets.get(epoch) ?? (await access.view(VALIDATOR_REGISTRY, registry, "epochRecord", [epoch], signal)).signers;
     sets.set(epoch, set);
     const index = set.findIndex((each) => signers.includes(each));
-    if (index >= 0 && ((signed >> BigInt(index)) & 1n) === 0n) missed++;
+    return index >= 0 && ((signed >> BigInt(index)) & 1n) === 0n;
+  };
+  let missed = 0;
+  for (const slot of settled) if (slot < first) settled.delete(slot);
+  for (let slot = current - 1n; slot >= first && current - slot <= MAX_SLOTS; slot--) {
+    if (settled.has(slot)) continue;
+    if (await isMissed(slot)) missed++;
+    // The cached view of the latest slot may be older than its check.
+    else if (slot < current - 1n) settled.add(slot);
   }
   return missed;
 }
