@@ -39,6 +39,8 @@ export interface ChainOptions {
    * BSC.
    */
   readonly retainedStates?: number;
+  /** The lengths of the home chain's epochs and turns. By default, they are much shorter than on BSC. */
+  readonly epochs?: Pick<EndpointRules, "epochLength" | "turnLength">;
   /** A hard fork of the home chain. Default: none. */
   readonly fork?: EndpointRules["fork"];
 }
@@ -51,13 +53,15 @@ const SPARE_ACCOUNT = 9;
 
 /** Starts the home chain behind an endpoint that behaves like BSC's. */
 export async function startHome(options: ChainOptions): Promise<ChainNode> {
-  const { blockTime, retainedStates = HOME_RULES.retainedStates, fork, useAnvil = false } = options;
+  const { blockTime, retainedStates = HOME_RULES.retainedStates, fork, epochs, useAnvil = false } = options;
   const common = { chainId: HOME_CHAIN_ID, blockTime };
   const node = await (useAnvil
     ? startAnvil({ ...common, retainedStates, args: ["--accounts", "20", "--base-fee", "0"] })
     : startHardhatNode({ ...common, baseFee: 0 }));
   return createProxy(node)
-    .then(() => connectHome(useAnvil ? "anvil" : "hardhat node", node, { ...HOME_RULES, fork, retainedStates }))
+    .then(() =>
+      connectHome(useAnvil ? "anvil" : "hardhat node", node, { ...HOME_RULES, ...epochs, fork, retainedStates }),
+    )
     .catch(async (error: unknown) => {
       await node.stop();
       throw error;

@@ -4,6 +4,7 @@ import type { DeploymentParameters } from "../../../deploy/parameters";
 import { EnvironmentReader } from "../../../deploy/parameters/environment";
 import { LANE_LIMITS } from "../../../deploy/parameters/lanes";
 import { readDelegation, readRegistry } from "../../../deploy/parameters/validators";
+import { BSC_TESTNET_RULES } from "../../../devnet/bsc/endpoint";
 import { LOCAL } from "../../../devnet/differences";
 import { startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
 import type { Names } from "./requestKind";
@@ -36,6 +37,7 @@ export function startChains(directory: string): Promise<LocalNetwork> {
     layer2: true,
     challengeSeconds: CHALLENGE_SECONDS,
     laneLimits: LANE_LIMITS,
+    epochs: { epochLength: BSC_TESTNET_RULES.epochLength, turnLength: BSC_TESTNET_RULES.turnLength },
     apps: [],
     adjust: withLivePeriods,
     onProgress: (line) => console.log(line),
