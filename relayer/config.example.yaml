@@ -88,7 +88,8 @@ chains:
     # fork keeps the light client from working. It requires two providers, or only your own nodes.
     # quorumFallback: false
     # Shortest interval between two reads of the chain, in milliseconds. Set it to about the chain's block time. A
-    # validator looks for new contract events on every 12th poll, and at least every 5.4 seconds.
+    # validator looks for new contract events every 12 intervals or 5.4 seconds, whichever is shorter, but at most
+    # once per interval.
     # pollMs: 450
     # How long an acknowledgment to this chain may wait for others, in milliseconds. One that reports a failure does not
     # wait. Defaults to 60000, which is also the maximum, and to 250 on local chains.
