@@ -69,7 +69,7 @@ function relayerTable({ ours, hyperlane }: Peers): string {
     row("RPC requests per single message, above idle", (each) => each.requestsPerSingleMessage),
     row("RPC requests per message in a burst of 200", (each) => each.requestsPerBurstMessage),
     row("CPU milliseconds per idle minute", ({ phases }) => phases.idle.cpuMsPerMinute),
-    row("Median blocks until delivery", ({ medianBlocks }) => medianBlocks),
+    row("Median blocks from sending to delivery", ({ medianBlocks }) => medianBlocks),
   ];
   return alignedTable(["Per relayer", "COS GameNet", "Hyperlane"], rows);
 }
