@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ZeroHash } from "ethers";
 import type { ChainAccess } from "../../../relayer/app/chainAccess";
 import { RelayerError } from "../../../runtime/errors";
 import { Metrics } from "../../../runtime/metrics/metrics";
@@ -52,15 +53,16 @@ describe("Relayer monitor: metrics and readiness", () => {
     } as unknown as ChainAccess;
     const finalSeconds = (): number =>
       failing.finalSecondsAgo === undefined ? clock.now() / 1_000 : START_MS / 1_000 - failing.finalSecondsAgo;
-    const reader = {
+    const hashes = { hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
+    const reader: Pick<ChainReader, "finalized"> & Pick<FactReader, "untilStale"> = {
       finalized: () =>
         failing.finality === true
           ? Promise.reject(new RelayerError("ENDPOINT_UNAVAILABLE", "silent"))
-          : Promise.resolve({ number: 99n, timestamp: BigInt(finalSeconds()) }),
+          : Promise.resolve({ ...hashes, number: 99n, timestamp: BigInt(finalSeconds()) }),
       untilStale: async ({ since }: ViewWait, signal: AbortSignal) => {
         if (since >= lastChangeAt) await clock.sleep(3_600_000, signal);
       },
-    } as unknown as ChainReader & FactReader;
+    };
     const both = <T>(value: T): ReadonlyMap<bigint, T> => new Map(config.chains.map(({ chainId }) => [chainId, value]));
     const running = monitor(
       {

@@ -132,7 +132,7 @@ describe("RPC load while the network is idle", () => {
         await until("the loops have had their turns", () => clock.readings >= readings + READINGS);
       });
       // On BSC, votes save two of three hints (`headReader.test.ts`), and a block costs as much.
-      expect(requests / 60 - 2 / 3 / 0.45).to.be.within(0.5, 4);
+      expect(requests / 60 - 2 / 3 / 0.45).to.be.within(1, 4);
     } finally {
       await layer2.stop();
     }
