@@ -1,6 +1,7 @@
 import { LRUCache } from "lru-cache";
 import { RelayerError } from "../../errors";
 import type { Agreement } from "../endpoints/agreement";
+import { asAncestor } from "./ancestors";
 import type { VerifiedHeader } from "./verifyHeader";
 import { endpointHeader } from "./endpointHeader";
 import type { Endpoint } from "../endpoints/endpointPool";
@@ -60,7 +61,10 @@ export class AgreedBlocks implements FinalBlocks {
     if (cached !== undefined) return cached;
     const last = this.last !== undefined && this.last.number >= number ? this.last : await this.newest(signal);
     if (last.number < number) throw notFinalYet(number, last.number);
-    const header = last.number === number ? last : await this.agree(number, signal);
+    if (last.number === number) return last;
+    const { pool, quorum } = this.agreement;
+    const linked = await asAncestor(number, quorum - 1, { known: this.blocks, pool }, signal);
+    const header = linked ?? (await this.agree(number, signal));
     this.blocks.set(number, header);
     return header;
   }

@@ -5,6 +5,7 @@ import { voteIntervalAt } from "../../../protocol/bsc/forks";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { orAborted } from "../../async/abort";
 import { RelayerError } from "../../errors";
+import { asAncestor } from "./ancestors";
 import { changedBlock } from "./agreedBlocks";
 import { endpointsFailed, type Agreement } from "../endpoints/agreement";
 import type { VerifiedHeader } from "./verifyHeader";
@@ -22,6 +23,8 @@ import { headerOf, provenBy, shownAt, unproven } from "./votedHeaders";
 const LOOK_BACK = 20n;
 /** While the final block is at most this old, no other endpoint is queried for a newer one. */
 const RECENT_SECONDS = 5;
+/** A proof by votes takes at least this many headers, and a BLS verification, so parent hashes are cheaper up to here. */
+const HEADERS_PER_PROOF = 2;
 
 const NO_FINAL_BLOCK =
   "that the latest votes make no block final (voting has paused, or a hard fork has changed the vote interval)";
@@ -97,6 +100,8 @@ export class VotedBlocks implements FinalBlocks {
     if (last.number < number) throw notFinalYet(number, last.number);
     const first = this.sets.firstBlock;
     if (number + 1n < first) throw forgotten(number, first);
+    const linked = await asAncestor(number, HEADERS_PER_PROOF, { known: this.blocks, pool }, signal);
+    if (linked !== undefined) return linked;
     try {
       const header = await pool.first(async (endpoint, abort) => {
         const finality = await this.sets.followTo(0, endpoint, abort);

@@ -1,14 +1,13 @@
 import { RelayerError, describeError } from "../../errors";
 import type { ChainLog, LogFilter, LogPage } from "../../ports";
+import { chainBelow } from "../finality/ancestors";
 import type { VerifiedHeader } from "../finality/verifyHeader";
-import { endpointHeader } from "../finality/endpointHeader";
 import { NoResponseError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
 import { LogPager, PAGE_BYTES } from "./logPager";
 import { parseLogs, sortLogs, valuesOf } from "./logQuery";
 import { rejectionOf } from "./logRejection";
 import { bloomAdmits } from "./logsBloom";
 import { isPruned } from "./prunedLogs";
-import { toQuantity } from "../endpoints/quantity";
 import { RpcError } from "../endpoints/rpc";
 
 export type LogQuery = LogFilter & { readonly from: bigint; readonly to: bigint; readonly attempt: number };
@@ -113,7 +112,7 @@ export class LogReader {
    */
   private async byHash(query: LogQuery, last: VerifiedHeader, signal: AbortSignal): Promise<LogPage> {
     const { address, topics, from } = query;
-    const headers = await this.pool.first((endpoint, abort) => chainBelow(endpoint, last, from, abort), signal);
+    const headers = await chainBelow(this.pool, last, from, signal);
     const logs: ChainLog[] = [];
     let size = 0;
     for (const { hash, number, logsBloom } of headers) {
@@ -151,36 +150,6 @@ function overloaded(endpoint: Endpoint, cause: RpcError): RelayerError {
 function mayHold(logsBloom: string, { address, topics }: LogFilter): boolean {
   const wanted = [valuesOf(address), ...topics.flatMap((topic) => (topic === null ? [] : [valuesOf(topic)]))];
   return wanted.every((values) => values.some((value) => bloomAdmits(logsBloom, value)));
-}
-
-/** Headers from number `low` to `tip`, each verified as the parent of the next. */
-async function chainBelow(
-  endpoint: Endpoint,
-  tip: VerifiedHeader,
-  low: bigint,
-  signal: AbortSignal,
-): Promise<readonly VerifiedHeader[]> {
-  const numbers = Array.from({ length: Number(tip.number - low) }, (_, index) => tip.number - 1n - BigInt(index));
-  const responses = await Promise.all(
-    numbers.map((number) => endpoint.ask("eth_getBlockByNumber", [toQuantity(number), false], signal)),
-  );
-  const headers = [tip];
-  for (const response of responses) {
-    const header = endpointHeader(endpoint, response);
-    const child = headers[0] as VerifiedHeader;
-    if (header.hash !== child.parentHash) {
-      throw new RelayerError(
-        "HEADER_HASH_MISMATCH",
-        `block ${header.number} does not match the parent hash of the next block`,
-        {
-          retriable: true,
-          context: { number: header.number, hash: header.hash, expected: child.parentHash },
-        },
-      );
-    }
-    headers.unshift(header);
-  }
-  return headers;
 }
 
 function checkedLogs(

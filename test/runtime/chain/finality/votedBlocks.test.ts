@@ -116,6 +116,30 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     expect((await chain.block(3n, signal)).hash).to.equal(await hashOf(3));
   });
 
+  it("proves the parent of a final block with one request, by its hash", async () => {
+    await mine(10);
+    const chain = await reader(0, { endpoints: [proxies[0]!.url], quorum: 1 });
+    await chain.finalized(signal);
+    const before = proxies[0]!.count("eth_getBlockByNumber");
+    expect((await chain.block(7n, signal)).hash).to.equal(await hashOf(7));
+    expect(proxies[0]!.count("eth_getBlockByNumber") - before).to.equal(1);
+  });
+
+  it("rejects and reports a well-formed header that is not the parent of a final block", async () => {
+    await mine(10);
+    const events: string[] = [];
+    const chain = await reader(0, { observe: ({ kind }) => events.push(kind) });
+    await chain.finalized(signal);
+    const forge: Script = async (method, [at], truth) => {
+      if (method !== "eth_getBlockByNumber" || at !== toQuantity(7)) return truth();
+      const header = { ...((await truth()) as RpcHeader), stateRoot: id("another state") };
+      return { ...header, hash: headerHash(header) };
+    };
+    setAll({ kind: "scripted", script: forge });
+    expect(await codeOf(chain.block(7n, signal))).to.equal("FINALITY_UNPROVEN");
+    expect(events).to.include("endpoint_disagreed");
+  });
+
   it("finds the finalized block when votes arrive late around a BSC epoch change, both while running and after a fresh start", async () => {
     await mine(EPOCH_LENGTH);
     const chain = await reader();
