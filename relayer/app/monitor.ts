@@ -1,4 +1,5 @@
 import { linkAbort } from "../../runtime/async/abort";
+import { untilTick } from "../../runtime/async/loop";
 import { failureCode } from "../../runtime/errors";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
@@ -121,7 +122,7 @@ export async function monitor(deps: MonitorDeps, signal: AbortSignal): Promise<v
   const every = async (intervalMs: number, poll: () => Promise<unknown>): Promise<void> => {
     while (!signal.aborted) {
       const result = await poll().catch(() => undefined);
-      await clock.sleep(result === false ? PAUSE_MS : intervalMs, signal).catch(() => undefined);
+      await untilTick(clock, result === false ? PAUSE_MS : intervalMs, signal);
     }
   };
   const sending = sender === undefined ? [] : config.chains.map((chain) => () => pollTransactions(deps, chain, sender));

@@ -1,4 +1,4 @@
-import { repeat } from "../../runtime/async/loop";
+import { repeat, untilTick } from "../../runtime/async/loop";
 import { observeFailure } from "../../runtime/log/observeFailure";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { HttpPeer } from "../cassini/attestor/httpPeer";
@@ -36,7 +36,7 @@ export function startEvidence(context: Context): Role {
     const onError = (error: unknown): void => observeFailure(context, part, { kind: "failed", part, error });
     const poll = async (until: AbortSignal): Promise<void> => {
       await step(until);
-      await clock.sleep(pollMs, until);
+      await untilTick(clock, pollMs, until);
       await untilChanged?.(until);
     };
     return repeat(poll, { clock, backoffMs: pollMs, maxBackoffMs: PEER_POLL_MS, onError }, signal);

@@ -2,6 +2,7 @@ import { isRetriable } from "../errors";
 import type { Clock } from "../ports";
 
 const BACKOFF_MS = 100;
+const EARLY_MS = 5;
 
 export interface RetryOptions {
   readonly clock: Clock;
@@ -55,6 +56,16 @@ export async function insist<Result>(
       await options.clock.sleep(retryInMs, signal).catch(() => undefined);
     }
   }
+}
+
+/**
+ * Waits until the monotonic time is next a multiple of `intervalMs`, or until `signal` aborts. Loops that wait like this
+ * wake a quiet process together, and waking up costs more CPU time than most of their steps.
+ */
+export async function untilTick(clock: Clock, intervalMs: number, signal: AbortSignal): Promise<void> {
+  const leftMs = Math.ceil(intervalMs - (clock.monotonic() % intervalMs));
+  // A timer may fire slightly early, which must not lead to a second step in the same tick.
+  await clock.sleep(leftMs <= EARLY_MS ? intervalMs : leftMs, signal).catch(() => undefined);
 }
 
 function backoffMs(failures: number, { backoffMs: first = BACKOFF_MS, maxBackoffMs }: RetryOptions): number {

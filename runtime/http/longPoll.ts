@@ -39,7 +39,8 @@ export class LongPoll {
         const found = await page();
         const left = deadline - this.clock.monotonic();
         if (found.length > 0 || left <= 0 || signal.aborted) return found;
-        await subscription.wait(mayMissNotifications ? Math.min(left, POLL_MS) : left, signal);
+        const wasNotified = await subscription.wait(mayMissNotifications ? Math.min(left, POLL_MS) : left, signal);
+        if (!wasNotified && !mayMissNotifications) return found;
       }
     } finally {
       this.waiting--;

@@ -12,7 +12,7 @@ export const laneLabel = (lane: LaneEnds): string => `${lane.sourceChainId}>${la
 const LATENCY_BUCKETS = [1, 2, 4, 8, 15, 30, 60, 120, 300, 900, 3_600];
 
 /** Interval at which the event loop's delay is sampled. Each sample wakes the process, and includes this time. */
-const LOOP_SAMPLE_MS = 100;
+const LOOP_SAMPLE_MS = 250;
 
 /** All metrics of a process, in one registry. */
 export class Metrics {

@@ -1,4 +1,5 @@
 import { orAborted } from "../async/abort";
+import { untilTick } from "../async/loop";
 import { RelayerError, describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, StepReport, TransactionCall, TransactionOutcome, TxManager } from "../ports";
 import { SenderDuties, type DutyStatus, type Obstacle, type SenderDuty } from "./senderDuties";
@@ -187,7 +188,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
         this.duties.compareWith([]);
         observe({ kind: "lease_failed", reason: describeError(error) });
       }
-      await clock.sleep(this.hasNoStandby ? ALONE_MS : RENEW_MS, signal).catch(() => undefined);
+      await untilTick(clock, this.hasNoStandby ? ALONE_MS : RENEW_MS, signal);
     }
     // If this fails, the status expires by itself.
     if (!isAlone) await this.announce(0).catch(() => undefined);

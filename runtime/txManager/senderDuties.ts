@@ -1,4 +1,5 @@
 import { orAborted, within } from "../async/abort";
+import { untilTick } from "../async/loop";
 import { Operations, type Trouble } from "../async/operations";
 import { DutyTracker, HAND_OVER_MS } from "../duties";
 import { RelayerError, describeError } from "../errors";
@@ -160,7 +161,7 @@ export class SenderDuties {
         const failure = await orAborted(probe.check(signal), signal).then(() => undefined, describeError);
         probe.runs.end("the check", signal.aborted ? undefined : failure);
         probe.hasPassed = failure === undefined;
-        await this.clock.sleep(Math.max(probe.everyMs, minIntervalMs), signal).catch(() => undefined);
+        await untilTick(this.clock, Math.max(probe.everyMs, minIntervalMs), signal);
       }
     };
     await Promise.all(this.probes.map(repeatProbe));

@@ -1,3 +1,4 @@
+import { untilTick } from "../../../runtime/async/loop";
 import type { Log } from "../../../runtime/log/log";
 import type { CheckMetrics } from "../../../runtime/metrics/checkMetrics";
 import type { Clock } from "../../../runtime/ports";
@@ -48,6 +49,6 @@ async function watch(check: StateCheck, { metrics, log, clock }: WatchDeps, sign
       metrics.problem.remove(about(name));
       log.info(about(name), "problem resolved");
     }
-    await clock.sleep(check.isExpensive === true ? EXPENSIVE_INTERVAL_MS : INTERVAL_MS, signal).catch(() => undefined);
+    await untilTick(clock, check.isExpensive === true ? EXPENSIVE_INTERVAL_MS : INTERVAL_MS, signal);
   }
 }

@@ -7,10 +7,9 @@ import { signedBy } from "./attestor";
 import type { Emit } from "../cassiniEvents";
 import { sourceOf, targetOf } from "../lane";
 import type { SignerSets } from "../signerSets";
+import { WAIT_LIMIT_MS } from "./peerMessages";
 import { readTarget } from "../deliverer/targetView";
 
-/** The maximum time for which a peer may hold a long-poll request open. */
-const WAIT_MS = 20_000;
 /** Minimum interval between requests after an empty response. */
 const EMPTY_MS = 250;
 /**
@@ -59,7 +58,7 @@ export class Collector {
     this.after ??= await this.settled(signal);
     const asked = this.deps.clock.monotonic();
     const page = await this.peer.attestations(
-      { source: this.lane.sourceChainId, target: this.lane.targetChainId, after: this.after, waitMs: WAIT_MS },
+      { source: this.lane.sourceChainId, target: this.lane.targetChainId, after: this.after, waitMs: WAIT_LIMIT_MS },
       signal,
     );
     if (page.length === 0) {

@@ -1,7 +1,8 @@
 import { expect } from "chai";
-import { insist, repeat } from "../../../runtime/async/loop";
+import { insist, repeat, untilTick } from "../../../runtime/async/loop";
 import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
+import { ManualClock } from "../../support/manualClock";
 
 describe("insist (retry helper)", () => {
   const unavailable = new RelayerError("ENDPOINT_UNAVAILABLE", "nobody answers", { retriable: true });
@@ -60,5 +61,24 @@ describe("repeat (loop helper)", () => {
     };
     const ended = await repeat(step, options, new AbortController().signal).catch((error: unknown) => error);
     expect([ended, pauses, errors]).to.deep.equal([fatal, [10, 20, 30], [passing]]);
+  });
+});
+
+describe("untilTick", () => {
+  /** Returns the time at which a wait for a tick of five seconds ends. */
+  async function wakesAt(beganAt: number): Promise<number> {
+    const clock = new ManualClock();
+    clock.block(beganAt);
+    const woken = untilTick(clock, 5_000, new AbortController().signal).then(() => clock.monotonic());
+    await clock.advance(10_000);
+    return woken;
+  }
+
+  it("wakes loops together although they began to wait at different times", async () => {
+    expect(await Promise.all([0, 1_234, 4_900].map(wakesAt))).to.deep.equal([5_000, 5_000, 5_000]);
+  });
+
+  it("waits for a whole interval after a timer that fired early", async () => {
+    expect(await wakesAt(4_999)).to.equal(9_999);
   });
 });

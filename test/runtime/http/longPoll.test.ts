@@ -26,8 +26,8 @@ describe("LongPoll", () => {
     return reads;
   }
 
-  it("reads only at the start and the end of an idle wait if no notification can be lost", async () => {
-    expect(await idleReads(false)).to.equal(2);
+  it("reads only at the start of an idle wait if no notification can be lost", async () => {
+    expect(await idleReads(false)).to.equal(1);
   });
 
   it("reads every two seconds if notifications can be lost", async () => {
