@@ -37,6 +37,8 @@ const MAX_WAITING = 100;
 const MIN_QUEUE_PERCENT = 40;
 /** Interval at which the sponsor's layer 2 balance is read while it is sufficient. */
 const PURSE_MS = 30_000;
+/** The time after its start in which a sponsor with an empty purse hurries, because a new site is waiting for it. */
+const SETUP_MS = 60_000;
 /**
  * How long transfers are rejected without asking a remote signer that has just failed. Otherwise every queued request
  * would wait for the signer's timeout in turn.
@@ -99,6 +101,7 @@ export class Onboarding {
   /** The target for the sponsor's layer 2 balance, in wei. */
   private readonly fullPurse: bigint;
   private readonly hasGifts: boolean;
+  private readonly startedAt: number;
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
   private queue: readonly Waiting[] = [];
@@ -130,16 +133,27 @@ export class Onboarding {
     this.hasGifts = isTestChain(chainId);
     this.fullPurse = ACCOUNT_FUNDS + (this.hasGifts ? dailyGifts : 0n);
     this.unlisted = new Set(games);
+    this.startedAt = deps.clock.monotonic();
+  }
+
+  /** True while players wait for the first refill since the start. `watch` and `step` should then run at every block. */
+  get isSettingUp(): boolean {
+    return this.isEmpty && this.deps.clock.monotonic() < this.startedAt + SETUP_MS;
+  }
+
+  private get isEmpty(): boolean {
+    return (this.purse?.balance?.amount ?? 0n) === 0n;
   }
 
   /** Throws an error that explains the fix if the sponsor's layer 2 balance is too low to open an account. */
   check(): void {
-    if ((this.purse?.balance?.amount ?? 0n) > 0n) return;
+    if (!this.isEmpty) return;
     if (this.blocked !== undefined) {
       throw new Error(
         `the sponsor's layer 2 balance is empty, and the vault rejects deposits with ${this.blocked.error}. It is refilled once the vault accepts them`,
       );
     }
+    if (this.isSettingUp && this.refill !== undefined) throw new Error("its deposit to layer 2 has not arrived yet");
     const { address, reserve } = this.deps.account;
     const needed = formatEther(this.fullPurse + reserve);
     throw new Error(
@@ -210,8 +224,8 @@ export class Onboarding {
    * than half is left, at most once a day.
    */
   async step(signal: AbortSignal): Promise<void> {
-    const { runner, account, budget, config, clock, log } = this.deps;
-    if ((await runner.between(({ at }) => at !== undefined && at.head.number > 0n && !at.head.frozen)) !== true) return;
+    const { account, budget, config, clock, log } = this.deps;
+    if (!(await this.isQueueOpen(signal))) return;
     const listings = [...this.unlisted].map(async (game) => {
       const args = [game, ASSET.BNB] as const;
       const isListed = await account.view(ROLLUP_VAULT, config.vault, "isListed", args, signal);
@@ -233,6 +247,15 @@ export class Onboarding {
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
     this.refill = { day, checkAt: this.refill?.day === day ? Infinity : clock.monotonic() + PURSE_MS };
     log.info({ day }, "sponsor's layer 2 balance refilled");
+  }
+
+  /** Returns true if the L1 queue accepts entries, which it does from the first batch until a freeze. */
+  private async isQueueOpen(signal: AbortSignal): Promise<boolean> {
+    const { runner, account, rollup } = this.deps;
+    const isOpen = (head: { number: bigint; frozen: boolean }): boolean => head.number > 0n && !head.frozen;
+    if ((await runner.between(({ at }) => at !== undefined && isOpen(at.head))) === true) return true;
+    // The follower sees the first batch only once it is final.
+    return this.isSettingUp && isOpen(await account.view(ROLLUP, rollup, "head", [], signal));
   }
 
   /** Returns true if the vault would accept a refill. After a rejection, it is not asked again for `PURSE_MS`. */

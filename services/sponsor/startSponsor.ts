@@ -103,12 +103,14 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   let ending = new AbortController().signal;
   const run = async (signal: AbortSignal): Promise<void> => {
     ending = signal;
-    const loop = (part: string, everyMs: number, step: () => Promise<unknown>): Promise<void> =>
+    const blockMs = Math.min(pollMs, chainOf(config.relayer, chainId).pollMs);
+    const setupMs = (): number => (onboarding.isSettingUp ? blockMs : pollMs);
+    const loop = (part: string, everyMs: () => number, step: () => Promise<unknown>): Promise<void> =>
       repeat(
-        () => step().then(() => clock.sleep(everyMs, signal)),
+        () => step().then(() => clock.sleep(everyMs(), signal)),
         {
           clock,
-          backoffMs: pollMs,
+          backoffMs: Math.min(pollMs, everyMs()),
           maxBackoffMs: MAX_BACKOFF_MS,
           onError: (error) => observeFailure(context, `sponsor ${part}`, { kind: "failed", error }),
         },
@@ -116,10 +118,16 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
       );
     await Promise.all([
       runner.run(signal),
-      loop("purse", pollMs, () => onboarding.watch()),
-      loop("metrics", COUNT_MS, () => count(deps, context)),
+      loop("purse", setupMs, () => onboarding.watch()),
+      loop(
+        "metrics",
+        () => COUNT_MS,
+        () => count(deps, context),
+      ),
       ...Object.entries({ ...duties, reorgs: deps.account }).map(([part, duty]) =>
-        loop(part, pollMs, () => whileSending(txManager, `sponsor ${part}`, (term) => duty.step(term), signal)),
+        loop(part, duty === onboarding ? setupMs : () => pollMs, () =>
+          whileSending(txManager, `sponsor ${part}`, (term) => duty.step(term), signal),
+        ),
       ),
     ]);
   };

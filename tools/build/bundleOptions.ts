@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
-import type { BuildOptions, Plugin } from "esbuild";
+import type { BuildOptions, PartialMessage, Plugin } from "esbuild";
 import { engines } from "../../package.json";
 import { NATIVE_PACKAGES } from "./nativePackages";
 import { startScript } from "./startScript";
@@ -44,21 +44,31 @@ export const relativeUrl = (from: string, to: string): string => relative(from, 
 
 /**
  * `require.resolve("./name")` locates a worker thread's script. All scripts are in one folder, so the call also works
- * in a bundle, provided that the thread is an entry point. This plugin fails the build if it is not.
+ * in a bundle, provided that the thread is an entry point.
  */
 const threadScripts: Plugin = {
   name: "thread-scripts",
   setup(bundler) {
-    bundler.onResolve({ filter: /^\./ }, ({ kind, path, importer }) => {
-      if (kind !== "require-resolve") return undefined;
-      if (path.slice("./".length) in THREADS) return { path, external: true };
-      const text = `${relative(ROOT, importer)} starts the thread ${path}. Add it to THREADS in tools/build/bundleOptions.ts.`;
-      return { errors: [{ text }] };
-    });
+    // Each import that matches the filter costs a call from esbuild's process into this one.
+    const filter = new RegExp(`^\\./(${Object.keys(THREADS).join("|")})$`);
+    bundler.onResolve({ filter }, ({ kind, path }) =>
+      kind === "require-resolve" ? { path, external: true } : undefined,
+    );
   },
 };
 
-/** Keeps `__dirname` pointing at each module's source folder, so that relative paths mean the same in a bundle. */
+/** Returns an error for each thread that a module starts, but that is not an entry point. */
+function unknownThreads(path: string, source: string): PartialMessage[] {
+  const started = [...source.matchAll(/^[^*\n]*require\.resolve\("\.\/(\w+)"\)/gm)].map(([, name = ""]) => name);
+  const advice = "Add it to THREADS in tools/build/bundleOptions.ts.";
+  const unknown = started.filter((name) => !(name in THREADS));
+  return unknown.map((name) => ({ text: `${relative(ROOT, path)} starts the thread ${name}. ${advice}` }));
+}
+
+/**
+ * Checks each module's threads, and keeps its `__dirname` pointing at its source folder, so that relative paths mean the
+ * same in a bundle.
+ */
 function sourceDirectories(outdir: string, format: Format): Plugin {
   const bundleFolder = format === "esm" ? "import.meta.dirname" : "module.path";
   return {
@@ -66,6 +76,8 @@ function sourceDirectories(outdir: string, format: Format): Plugin {
     setup(bundler) {
       bundler.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
         const source = await readFile(path, "utf8");
+        const errors = unknownThreads(path, source);
+        if (errors.length > 0) return { errors };
         if (!source.includes("__dirname")) return undefined;
         const directory = JSON.stringify(relativeUrl(outdir, dirname(path)));
         // The declaration shares the first line, so that line numbers in the source map stay correct.

@@ -4,11 +4,10 @@ require("./requireNode.cjs");
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
 const { sourceCommit } = require("./sourceCommit.cjs");
-const { TARGETS, ensureBuilt } = require("./targets.cjs");
+const { TARGETS, buildInBackground, ensureBuilt } = require("./targets.cjs");
 
 /** The targets that each command needs. A command's own script is in the first one. */
 const COMMANDS = {
-  // It builds the other two itself, while it deploys its contracts.
   start: ["devnet"],
   trial: ["devnet", "programs"],
   rehearsal: ["devnet"],
@@ -16,15 +15,22 @@ const COMMANDS = {
   site: ["programs", "web"],
   build: Object.keys(TARGETS),
 };
+/** The targets that a command needs only after it has deployed its contracts. */
+const LATER = { start: ["programs", "web"] };
 
 async function launch(command, args) {
   if (!Object.hasOwn(COMMANDS, command)) {
     throw new Error(`Usage: node tools/build/launch.cjs <${Object.keys(COMMANDS).join("|")}> [arguments]`);
   }
+  const builds = COMMANDS[command].map(ensureBuilt);
+  const later = (LATER[command] ?? []).map(buildInBackground);
   // Waits for all builds even if one fails, so that their output does not arrive after the error.
-  const results = await Promise.allSettled(COMMANDS[command].map(ensureBuilt));
+  const results = await Promise.allSettled(builds);
   const failure = results.find(({ status }) => status === "rejected");
-  if (failure !== undefined) throw failure.reason;
+  if (failure !== undefined) {
+    await Promise.all(later);
+    throw failure.reason;
+  }
   if (command === "build") return undefined;
   const script = join(results[0].value, `${command}.js`);
   // The bundles match the working tree at this moment. The program and its child processes report this commit.

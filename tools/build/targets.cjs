@@ -1,5 +1,6 @@
 const { spawn } = require("node:child_process");
 const { once } = require("node:events");
+const { setPriority } = require("node:os");
 const { join, resolve } = require("node:path");
 const { addBrotli } = require("./brotli.cjs");
 const { buildIfStale } = require("./cache.cjs");
@@ -40,10 +41,21 @@ const TARGETS = {
   },
 };
 
+/** With this niceness, a build gets a tenth of the CPU time of a normal thread that competes with it. */
+const BACKGROUND_NICENESS = 10;
+
 let hasLockedVersions = false;
 
+function yieldCpu(pid) {
+  try {
+    setPriority(pid, BACKGROUND_NICENESS);
+  } catch {
+    // The system denies the call, or this process already has a lower priority.
+  }
+}
+
 /** Runs a target's builder in a child process, so that no compiler is ever loaded into the calling program. */
-async function runBuilder({ title, builder }, draft) {
+async function runBuilder({ title, builder }, draft, isBackground) {
   if (!hasLockedVersions) requireLockedVersions(ROOT);
   hasLockedVersions = true;
   // Standard output belongs to the calling program, whose output may be parsed.
@@ -54,6 +66,7 @@ async function runBuilder({ title, builder }, draft) {
     env: { ...process.env, NODE_ENV: "production", NODE_OPTIONS: "" },
     stdio: ["ignore", 2, 2],
   });
+  if (isBackground) child.once("spawn", () => yieldCpu(child.pid));
   const stop = () => child.kill();
   process.once("exit", stop);
   const [code] = await once(child, "exit");
@@ -65,12 +78,20 @@ async function runBuilder({ title, builder }, draft) {
 
 const builds = new Map();
 
-function buildOnce(name) {
+function buildOnce(name, isBackground = false) {
   const target = TARGETS[name];
   if (!builds.has(name)) {
-    builds.set(name, buildIfStale({ ...target, root: ROOT, build: (draft) => runBuilder(target, draft) }));
+    builds.set(
+      name,
+      buildIfStale({ ...target, root: ROOT, build: (draft) => runBuilder(target, draft, isBackground) }),
+    );
   }
   return builds.get(name);
+}
+
+/** See `targets.d.cts`. */
+function buildInBackground(name) {
+  return buildOnce(name, true).catch(() => undefined);
 }
 
 let compressing;
@@ -94,4 +115,4 @@ async function builtProgram(name) {
   return join(await ensureBuilt("programs"), `${name}.js`);
 }
 
-module.exports = { TARGETS, builtProgram, ensureBuilt, webAppForLocalhost };
+module.exports = { TARGETS, buildInBackground, builtProgram, ensureBuilt, webAppForLocalhost };

@@ -21,6 +21,9 @@ export const TARGETS: Readonly<Record<TargetName, Target>>;
  */
 export function ensureBuilt(name: TargetName): Promise<string>;
 
+/** Builds a target while yielding the CPU to other work. It never rejects, and a later `ensureBuilt` reports a failure. */
+export function buildInBackground(name: TargetName): Promise<unknown>;
+
 /** Like `ensureBuilt("web")`, but does not add the Brotli versions of the files, which only help on a slow connection. */
 export function webAppForLocalhost(): Promise<string>;
 

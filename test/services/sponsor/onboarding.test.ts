@@ -273,6 +273,34 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
     ]);
   });
 
+  it("refills an empty L2 balance before the first batch is final, but hurries only for a minute", async () => {
+    const head = { number: 0n, frozen: false };
+    const keys: string[] = [];
+    const send = async (key: string) => ({ known: keys.push(key) > 1, outcome: { succeeded: true } });
+    const view = viewOf(Object.assign({ head }, OPEN_VAULT));
+    const deps: unknown = {
+      config,
+      budget: { day: 3n },
+      clock: { monotonic: () => now },
+      log: { info() {} },
+      runner: { between: async () => false },
+      sequencer: { accountsOf: async () => [] },
+      account: { address: walletOf(0).address, send, spare: async () => FUNDS, view },
+    };
+    const onboarding = new Onboarding(deps as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
+    const { signal } = new AbortController();
+    await onboarding.watch();
+    await onboarding.step(signal);
+    expect(keys).to.deep.equal([]);
+
+    head.number = 1n;
+    await onboarding.step(signal);
+    expect(keys).to.deep.equal(["purse 3"]);
+    expect(onboarding.isSettingUp).to.equal(true);
+    now += 60_000;
+    expect(onboarding.isSettingUp).to.equal(false);
+  });
+
   for (const [error, change] of [
     ["DepositsAreStopped", { areDepositsStopped: true }],
     ["DepositCapExceeded", { heldOf: OPEN_VAULT.depositCapOf }],
