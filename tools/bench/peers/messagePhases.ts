@@ -1,9 +1,12 @@
 import type { Route } from "./route";
 
-/** A multiple of the periods of a relayer's sweeps and of its checks every minute. */
-const IDLE_MS = 120_000;
-/** A single message starts only within this time. */
-const SINGLES_MS = 120_000;
+/**
+ * The idle phase is subtracted from that of the single messages, so both should contain the same periodic work. Each
+ * lasts about five minutes, the period of a relayer's slowest checks.
+ */
+const IDLE_MS = 300_000;
+/** A single message starts only within this time. Ours then takes 75 seconds, because its acknowledgment waits. */
+const SINGLES_MS = 270_000;
 const STREAM_MS = 60_000;
 /** The time in which relayers see their last transaction become final. */
 const SETTLE_MS = 8_000;
