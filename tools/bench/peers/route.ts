@@ -44,10 +44,10 @@ export class Route {
   }
 
   /** Follows both chains until a condition holds. */
-  async until(what: string, isDone: () => boolean): Promise<void> {
-    const deadline = performance.now() + TIMEOUT_MS;
+  async until(what: string, isDone: () => boolean, timeoutMs = TIMEOUT_MS): Promise<void> {
+    const deadline = performance.now() + timeoutMs;
     for (await this.follow(); !isDone(); await this.follow()) {
-      if (performance.now() > deadline) throw new Error(`timed out after ${TIMEOUT_MS / 1_000} s waiting for ${what}`);
+      if (performance.now() > deadline) throw new Error(`timed out after ${timeoutMs / 1_000} s waiting for ${what}`);
       await delay(POLL_MS);
     }
   }
@@ -55,7 +55,7 @@ export class Route {
   /** Follows both chains for some time. */
   pause(milliseconds: number): Promise<void> {
     const end = performance.now() + milliseconds;
-    return this.until("a pause", () => performance.now() >= end);
+    return this.until("a pause", () => performance.now() >= end, Infinity);
   }
 
   /** Runs a phase, and returns what happened meanwhile. */
