@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { isMap } from "yaml";
 import * as z from "zod";
-import { decodeText } from "../protocol/input/decodeText";
 import {
   DocumentError,
   describeProblem,
@@ -12,6 +11,7 @@ import {
   yamlTree,
 } from "../protocol/input/document";
 import { noSuchKey } from "../protocol/input/schemaProblems";
+import { fileProblem, readUserText } from "../sdk/store/userFile";
 import { APPLICATION_KEYS } from "./applications";
 import { DeploymentError, throwInvalid } from "./deploymentError";
 import type { Environment } from "./parameters/environment";
@@ -134,7 +134,13 @@ export function collectNetworkSettings(network: string, environment: Environment
   return loaded;
 }
 
-const textOf = (file: string): string => decodeText(readFileSync(file));
+function textOf(file: string): string {
+  try {
+    return readUserText(file, "document");
+  } catch (cause) {
+    throw new DeploymentError(`${file}: ${fileProblem(cause)}`, { cause });
+  }
+}
 
 function placeIn(file: string, key: string): string | undefined {
   const line = lineOfKey(textOf(file), [key]);

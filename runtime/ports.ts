@@ -1,3 +1,4 @@
+import type { LogFilter } from "../sdk/chain/logs/logFilter";
 import type { Certificate, RollupTarget } from "../protocol/layer2/batches/certificate";
 import type { Header, Rotation, Target } from "../protocol/crosschain/header";
 import type { ProvenLane } from "../protocol/crosschain/laneStorage";
@@ -24,12 +25,6 @@ export interface ChainLog {
   readonly blockHash: string;
   readonly transactionHash: string;
   readonly logIndex: number;
-}
-
-/** Filter for logs. Each position of `topics` takes one value, several alternatives, or any (null). */
-export interface LogFilter {
-  readonly address: string | readonly string[];
-  readonly topics: readonly (string | readonly string[] | null)[];
 }
 
 /** Logs of consecutive blocks, in order, up to and including `to`. */

@@ -25,7 +25,11 @@ export async function changeFiles(action: string, change: () => Promise<void>): 
   else dryRun.addAction(action);
 }
 
-export function writeTaskFile(path: string, content: string | Uint8Array, options: WriteOptions = {}): Promise<void> {
+export function writeTaskFile(
+  path: string,
+  content: string | Uint8Array | Iterable<string>,
+  options: WriteOptions = {},
+): Promise<void> {
   const { isNew = false, isSecret = false, createsFolder = false } = options;
   return changeFiles(`write ${path}`, async () => {
     if (createsFolder) await mkdir(dirname(path), { recursive: true });

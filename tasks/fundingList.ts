@@ -24,7 +24,7 @@ const listSchema = z.record(z.string(), fromText(parseWhole)).transform((record,
 
 /** Reads the file that `--list` names. */
 export async function readFundingList(path: string): Promise<FundingList> {
-  const text = await textAt("list", path);
+  const text = textAt("list", path);
   const refusal = (cause: string): string =>
     `--list ${path}: cannot read a funding list, which maps addresses to amounts in wei, from this file. Use the ` +
     `file that \`init\` wrote after the deployment.\n${cause}`;

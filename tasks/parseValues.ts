@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import { formatUnits, isHexString, dataSlice } from "ethers";
 import { parseAddress } from "../protocol/input/address";
 import * as amounts from "../protocol/input/amount";
@@ -90,11 +89,4 @@ export function parseAmount(key: string, value: string, decimals: bigint | numbe
 export function parseMessageId(id: string): readonly [source: bigint, target: bigint] {
   if (!isHexString(id, 32)) throw new TaskError(`--id ${id}: a message ID must be 32 bytes of hex, starting with 0x.`);
   return [BigInt(dataSlice(id, 0, 8)), BigInt(dataSlice(id, 8, 16))];
-}
-
-/** Reads the file at the path given by the CLI parameter `key`. */
-export function fileAt(key: string, path: string): Promise<Buffer> {
-  return readFile(path).catch((cause: unknown) => {
-    throw new TaskError(`--${key} ${path}: the file cannot be read. Check its path and permissions.`, cause);
-  });
 }

@@ -1,3 +1,4 @@
+import { ZeroAddress } from "ethers";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { documentLink } from "../runtime/hints";
 import { DeploymentFile as Addresses } from "../sdk/deploymentFile";
@@ -66,9 +67,14 @@ export async function requireReceiver(
 }
 
 /** Like {@link requireReceiver}, but makes no request for each address, so that the list can have any length. */
-export async function requireListed(session: Session, key: string, receivers: readonly string[]): Promise<void> {
+export async function requireListed(
+  session: Session,
+  key: string,
+  isListed: (address: string) => boolean,
+): Promise<void> {
   const contracts = await knownContracts(session);
-  for (const receiver of receivers) refuse(key, receiver, knownLoss(receiver, { contracts }));
+  const suspects = [ZeroAddress, ...contracts.flatMap(([, address]) => address ?? [])];
+  for (const receiver of suspects.filter(isListed)) refuse(key, receiver, knownLoss(receiver, { contracts }));
 }
 
 /**

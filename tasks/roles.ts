@@ -25,9 +25,9 @@ withLogParam(
     const session = await openSession(hre, args);
     const deploymentFile = await loadDeployed(session);
     const parameters = await networkParameters(session);
-    const { provider, artifacts, say } = session;
+    const { provider, history, artifacts, say } = session;
     const reading = withExplainedErrors(session, () =>
-      readRoleTable({ provider, artifacts, parameters, deploymentFile }),
+      readRoleTable({ provider, history, artifacts, parameters, deploymentFile }),
     );
     const table = await session.waitFor("the roles and their history from the chain", reading);
     const { rows, complete } = table;

@@ -10,7 +10,8 @@ import { parseGasPrice } from "../sdk/chain/gasPrice";
 import { isLocalChain, nativeSymbolOf } from "../protocol/chains";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
-import type { LogSearch } from "../runtime/chain/logs/logHistory";
+import { taskHistory } from "./taskHistory";
+import type { LogHistory, LogSearch } from "../runtime/chain/logs/logHistory";
 import { counted } from "../protocol/counted";
 import { documentLink, hardhatCommand, programCommand } from "../runtime/hints";
 import { accountsOf, hasProjectAccounts, keystoreAddress, namesAccount, type TaskSigner } from "./signers/accounts";
@@ -73,6 +74,8 @@ export interface Session {
   readonly live: boolean;
   /** Read the chain only through this provider, so that a resumed run takes the same path as the interrupted one. */
   readonly provider: Provider;
+  /** Searches the logs of `provider`, and caches complete scans. */
+  readonly history: LogHistory;
   /** Makes a raw JSON-RPC request through `provider`. */
   request(method: string, params: unknown[]): Promise<unknown>;
   readonly artifacts: ArtifactSource;
@@ -130,10 +133,9 @@ export interface Session {
 const loadTrial = (): typeof OpenTrial => require("./openTrial") as typeof OpenTrial;
 
 export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
-  const waitFor = waitForOf(args);
   const trial = hre.network.name === TRIAL_NETWORK ? loadTrial() : undefined;
   const connecting = reaching(hre, () => trial?.connectTrial(hre) ?? hre.ethers.provider.getNetwork());
-  const { chainId } = await waitFor(`the RPC endpoint of ${hre.network.name}`, connecting);
+  const { chainId } = await waitForOf(args)(`the RPC endpoint of ${hre.network.name}`, connecting);
   const live = !isLocalChain(chainId);
   const gasPrice = live ? chosenGasPrice(process.env) : undefined;
   const say = (line: string): void => {
@@ -162,6 +164,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   run.record ??= new CommandRecord(dryRun === undefined ? run.command : undefined, chainId);
   const { record } = run;
   const provider = taskProvider(hre, run, record, live);
+  const history = taskHistory(hre, provider);
+  const waitFor = waitForOf(args, () => history.progress);
   const named = new NamedAccounts(provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   const signer = async (): Promise<TaskSigner> => {
@@ -186,6 +190,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     chainId,
     live,
     provider,
+    history,
     request: (method, params) => provider.send(method, params),
     artifacts: taskArtifacts(hre, args.noCompile === true, args),
     deploymentPath,
@@ -320,7 +325,7 @@ function remedyFor({ network: { name: network }, userConfig }: HardhatRuntimeEnv
       `\`${programCommand("start")}\` in this folder, wait until it is ready for players, and then run ` +
       "`. .data/local/environment.sh` in this terminal.";
     const node = hardhatCommand("node");
-    return node === undefined ? `Run ${steps}` : `Start a node with \`${node}\`. Alternatively, run ${steps}`;
+    return node === undefined ? `Run ${steps}` : `Run ${steps} For an empty chain instead, run \`${node}\`.`;
   }
   return (
     `Check your connection, or set ${RPC_SETTINGS[network] ?? "the network's url"} to another RPC URL. ` +

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { announceWait } from "../sdk/announceWait";
+import { printError } from "../sdk/terminal";
 import type { CommonArgs } from "./taskParams";
 
 const POLL_MS = 500;
@@ -10,9 +11,16 @@ const POLL_MS = 500;
  */
 export type WaitFor = <Result>(what: string, work: Promise<Result>) => Promise<Result>;
 
-/** Returns the {@link WaitFor} of a task, which prints nothing if `--quiet` is set. */
-export function waitForOf({ quiet }: Pick<CommonArgs, "quiet">): WaitFor {
-  return (what, work) => (quiet === true ? work : announceWait(what, work));
+/**
+ * Returns the {@link WaitFor} of a task, which prints nothing if `--quiet` is set.
+ * @param progress Returns the share of its blocks that a running search of the logs has read.
+ */
+export function waitForOf({ quiet }: Pick<CommonArgs, "quiet">, progress?: () => number | undefined): WaitFor {
+  const say = (line: string): void => {
+    const share = progress?.();
+    printError(share === undefined ? line : `${line} ${Math.floor(100 * share)}% of the blocks have been searched.`);
+  };
+  return (what, work) => (quiet === true ? work : announceWait(what, work, say));
 }
 
 /** Calls `read` until its result is not false, and returns that result. Returns false after `seconds`. */

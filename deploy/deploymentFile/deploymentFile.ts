@@ -1,10 +1,9 @@
-import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import * as z from "zod";
-import { decodeText } from "../../protocol/input/decodeText";
 import { DocumentError, parseDocument } from "../../protocol/input/document";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
+import { fileProblem, isMissingFile, readUserText } from "../../sdk/store/userFile";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { ExternalName } from "../applications";
@@ -150,10 +149,10 @@ export function fileDeploymentStore(path: string, fs = nodeFileSystem): Deployme
     async load() {
       let text: string;
       try {
-        text = decodeText(await readFile(path));
+        text = readUserText(path, "document");
       } catch (error) {
-        if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-        throw error;
+        if (isMissingFile(error)) return undefined;
+        throw new DeploymentError(`${path}: ${fileProblem(error)}`, { cause: error });
       }
       return parseDeploymentFile(path, text);
     },

@@ -1,8 +1,9 @@
 import { keccak256, type Provider } from "ethers";
 import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
+import type { LogHistory } from "../../runtime/chain/logs/logHistory";
 import type { ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
-import { firstBlockOf, logHistoryOf } from "../logHistory";
+import { firstBlockOf } from "../logHistory";
 import type { SourceSubject } from "./publishSources";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 
@@ -24,12 +25,14 @@ export async function tokenCreations(
   factory: Factory,
   deploymentFile: DeploymentFile,
   provider: Provider,
+  history: LogHistory,
 ): Promise<{ readonly created: readonly TokenCreation[]; readonly missing: number }> {
   const address = await factory.getAddress();
   // A contract's nonce starts at 1 and counts the contracts that it creates (EIP-161), which is one for each token.
-  let missing = (await provider.getTransactionCount(address)) - 1;
-  if (missing === 0) return { created: [], missing };
-  const { logs } = await logHistoryOf(provider).search(
+  const count = (await provider.getTransactionCount(address)) - 1;
+  if (count === 0) return { created: [], missing: 0 };
+  let missing = count;
+  const { logs } = await history.scan(
     { address, topics: [QSC_FACTORY.getEvent("QSCCreated").topicHash] },
     {
       from: firstBlockOf(deploymentFile, "QSCFactory"),
@@ -37,6 +40,8 @@ export async function tokenCreations(
         missing -= page.length;
         return missing <= 0;
       },
+      isComplete: (all) => all.length >= count,
+      needsNoOlder: true,
     },
   );
   const created = logs.map((log) => {

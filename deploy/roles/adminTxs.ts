@@ -1,13 +1,15 @@
-import { Interface, getAddress, type Provider, type Result, type TransactionReceipt } from "ethers";
+import { Interface, getAddress, type Result, type TransactionReceipt } from "ethers";
 import type { CouncilAccessManagerAbi } from "../../protocol/abi/councilAccessManager";
 import type { EventFields, EventName } from "../../protocol/contractAbi";
 import type { DeployedAbis } from "../../protocol/deployedAbis";
-import type { ChainLog, LogFilter } from "../../runtime/ports";
+import type { LogHistory } from "../../runtime/chain/logs/logHistory";
+import type { ChainLog } from "../../runtime/ports";
+import type { LogFilter } from "../../sdk/chain/logs/logFilter";
 import type { ExpectedStateByEvent } from "../application";
 import { APPLICATIONS } from "../applications";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import type { Finding } from "../finding";
-import { RECENT_SECONDS, firstBlockOf, logHistoryOf } from "../logHistory";
+import { RECENT_SECONDS, firstBlockOf } from "../logHistory";
 import { NO_FEES, formatLaneFees, formatLaneLimits } from "../parameters/lanes";
 import {
   serializeArgs,
@@ -178,7 +180,7 @@ export class AdminTxReader {
    * Adds to each mismatched finding the hash of the transaction that last changed its value, if that happened in the
    * last 30 days and the RPC endpoint serves the logs.
    */
-  async attribute(findings: readonly Finding[], provider: Provider): Promise<readonly Finding[]> {
+  async attribute(findings: readonly Finding[], history: LogHistory): Promise<readonly Finding[]> {
     const different = findings.filter(({ verdict }) => verdict === "different");
     if (different.length === 0) return findings;
     const setBy = new Map<string, string>();
@@ -191,7 +193,6 @@ export class AdminTxReader {
       }
       return different.every(({ subject }) => setBy.has(subject));
     };
-    const history = logHistoryOf(provider);
     const from = await history.blockBefore(RECENT_SECONDS, firstBlockOf(this.deploymentFile, "AccessManager"));
     await history.search(this.filter(), { from, until });
     return findings.map((each) => {

@@ -1,6 +1,8 @@
 import { Interface, type FunctionFragment, type Provider } from "ethers";
 import { buildArtifacts, interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { connectContracts, type DeployedContracts } from "../deploymentFile/deployedContracts";
+import type { LogHistory } from "../../runtime/chain/logs/logHistory";
+import { logHistoryOf } from "../logHistory";
 import { AdminTxReader, memberChanges, roleHierarchyChanges } from "./adminTxs";
 import { expectedMembers } from "./members";
 import { grantsOf } from "./grants";
@@ -44,6 +46,8 @@ export interface RoleTableOptions {
   readonly parameters: DeploymentParameters;
   readonly deploymentFile: DeploymentFile;
   readonly artifacts?: ArtifactSource;
+  /** Reads the logs of `provider`. */
+  readonly history?: LogHistory;
 }
 
 const NOBODY = "nobody";
@@ -60,7 +64,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   const { provider, parameters, deploymentFile } = options;
   const artifacts = options.artifacts ?? buildArtifacts();
   const contracts = await connectContracts(deploymentFile, provider, artifacts);
-  const { grants, isComplete } = await grantsOf(deploymentFile, provider);
+  const { grants, isComplete } = await grantsOf(deploymentFile, options.history ?? logHistoryOf(provider));
   const expected = expectedView(parameters, deploymentFile);
   decide(expected, deploymentFile, await AdminTxReader.over(deploymentFile, artifacts));
   const ids = [...new Set([...ROLES.map(({ id }) => id), ...grants.map(([role]) => role)])];

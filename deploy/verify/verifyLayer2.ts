@@ -1,15 +1,13 @@
-import type { Provider } from "ethers";
-import { ROLLUP } from "../../protocol/abi/rollup";
 import type { ContractTypes } from "../contracts";
 import type { Deployment } from "../deployment";
 import { finding, withoutLogs, type Finding } from "../finding";
-import { logHistoryOf } from "../logHistory";
+import type { Grants } from "../roles/grants";
 import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
 /** Compares the constructor arguments and settings of the layer 2 contracts with the deployment parameters. */
 export async function verifyLayer2(
   { rollup: contracts, accessManager, parameters, deploymentFile }: Deployment,
-  provider: Provider,
+  granted: Grants,
 ): Promise<readonly Finding[]> {
   if (contracts === undefined || parameters.rollup === undefined) return [];
   const { rollup, vault, verifier, certificateSlashing } = contracts;
@@ -39,7 +37,7 @@ export async function verifyLayer2(
     ...(sequencer === undefined
       ? []
       : [finding(`sequencer ${sequencer}`, true, (await rollup.posterOf(sequencer)).sequencer)]),
-    ...(await verifyOtherSequencers(rollup, sequencer, Rollup?.block ?? 0, provider)),
+    ...(await verifyOtherSequencers(rollup, sequencer, granted)),
     finding("RollupVault authority", manager, await vault.authority()),
     finding("RollupVault ROLLUP", Rollup?.address, await vault.ROLLUP()),
     finding("RollupVault ASSETS", GameAssets?.address, await vault.ASSETS()),
@@ -73,31 +71,18 @@ async function verifyDepositCaps(
 }
 
 /**
- * Checks that no unexpected account is admitted as a sequencer. The rollup has no list of sequencers, so this finds the
- * candidates in its logs and queries each one.
+ * Checks that no unexpected account is admitted as a sequencer. The rollup has no list of sequencers, so this queries each
+ * account that its logs name.
  */
 async function verifyOtherSequencers(
   rollup: ContractTypes["Rollup"],
   expected: string | undefined,
-  firstBlock: number,
-  provider: Provider,
+  { sequencers, isComplete }: Grants,
 ): Promise<readonly Finding[]> {
   const subject = "other sequencers";
-  const named = rollup.interface.getEvent("SequencerSet");
-  const vaultSet = rollup.interface.getEvent("VaultSet");
-  const address = await rollup.getAddress();
-  const topics = [[named.topicHash, vaultSet.topicHash]];
-  const { logs, failure } = await logHistoryOf(provider).search({ address, topics }, { from: BigInt(firstBlock) });
-  // Every deployment emits `VaultSet`. If that log is missing, others may be missing too.
-  const isComplete = failure === undefined && logs.some((log) => log.topics[0] === vaultSet.topicHash);
-  const accounts = new Set(
-    logs
-      .map((log) => ROLLUP.parseLog(log))
-      .map((event) => (event?.name === "SequencerSet" ? event.args.sequencer : undefined)),
-  );
   const others: Finding[] = [];
-  for (const account of accounts) {
-    if (account === undefined || account === expected) continue;
+  for (const account of sequencers) {
+    if (account === expected) continue;
     if ((await rollup.posterOf(account)).sequencer) others.push(finding(`sequencer ${account}`, false, true));
   }
   if (!isComplete) return [...others, withoutLogs(subject)];

@@ -4,7 +4,7 @@ import type { Deployment } from "../deployment";
 import type { DeployedContracts } from "../deploymentFile/deployedContracts";
 import { finding, shown, withoutLogs, type Finding } from "../finding";
 import { SECURITY_COUNCIL, memberChanges } from "../roles/adminTxs";
-import { grantsOf } from "../roles/grants";
+import type { Grants } from "../roles/grants";
 import { expectedMembers } from "../roles/members";
 import { MANAGER_FUNCTIONS, ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
 import { readSuspensions } from "../roles/suspensions";
@@ -75,8 +75,11 @@ function isoTime(seconds: bigint): string {
   return new Date(Number(seconds) * 1_000).toISOString();
 }
 
-/** Compares the members of each role with the parameters, and searches the logs for unexpected members. */
-export async function verifyMembers(deployment: Deployment, provider: Provider): Promise<readonly Finding[]> {
+/** Compares the members of each role with the parameters, and reports the other accounts in `grants` that still have a role. */
+export async function verifyMembers(
+  deployment: Deployment,
+  { grants, isComplete }: Grants,
+): Promise<readonly Finding[]> {
   const { accessManager, parameters, deploymentFile } = deployment;
   const seen = new Map<string, Finding>();
   const look = async (role: bigint, account: string, expected = NO_MEMBER): Promise<void> => {
@@ -93,7 +96,6 @@ export async function verifyMembers(deployment: Deployment, provider: Provider):
   for (const { role, account } of memberChanges(deploymentFile)) await look(role, account);
   const findings = [...seen.values()];
 
-  const { grants, isComplete } = await grantsOf(deploymentFile, provider);
   for (const [role, account] of grants) await look(role, account);
   const others = [...seen.values()].slice(findings.length).filter(({ verdict }) => verdict === "different");
   if (!isComplete) return [...findings, ...others, withoutLogs("other members")];

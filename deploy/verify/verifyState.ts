@@ -3,6 +3,9 @@ import { buildCompilations, type CompilationSource } from "../build/compilation"
 import { buildArtifacts, type ArtifactSource } from "../contracts";
 import { connectContracts } from "../deploymentFile/deployedContracts";
 import type { Deployment } from "../deployment";
+import type { LogHistory } from "../../runtime/chain/logs/logHistory";
+import { logHistoryOf } from "../logHistory";
+import { grantsOf } from "../roles/grants";
 import { AdminTxReader } from "../roles/adminTxs";
 import { finding, type Finding } from "../finding";
 import type { DeploymentParameters } from "../parameters";
@@ -30,6 +33,10 @@ export interface VerifyOptions {
   readonly compilations?: CompilationSource;
   /** The current Git commit, if this is a Git checkout. */
   readonly commit?: string;
+  /** Reads the logs of `provider`. */
+  readonly history?: LogHistory;
+  /** Takes the older logs from the cache of `history`, instead of reading all of them from the endpoint. */
+  readonly isCached?: boolean;
 }
 
 /**
@@ -42,6 +49,8 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
   const deployment = { parameters, ...(await connectContracts(deploymentFile, provider, artifacts)) };
   const adminTxs = await AdminTxReader.over(deploymentFile, artifacts);
   const decided = adminTxs.expected();
+  const history = options.history ?? logHistoryOf(provider);
+  const granted = await grantsOf(deploymentFile, history, { isFresh: options.isCached !== true });
   const groups = await Promise.all([
     verifyCode({ provider, deploymentFile, parameters, artifacts, compilations, ...(commit && { commit }) }),
     verifyValues(deployment),
@@ -52,13 +61,13 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyRevenue(deployment),
     verifyGames(deployment),
     verifyApplications(deployment, provider, artifacts),
-    verifyLayer2(deployment, provider),
+    verifyLayer2(deployment, granted),
     verifyDelegation(deployment),
     verifyCosStaking(deployment),
     verifyFunctions(deployment, artifacts),
     managerFindings(deployment),
     verifyCouncil(deployment, provider),
-    verifyMembers(deployment, provider),
+    verifyMembers(deployment, granted),
     verifyLanes(deployment, decided),
     verifyLockboxes(deploymentFile, provider, artifacts),
     verifyExternal(deploymentFile, parameters.apps),
@@ -67,7 +76,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     const expected = decided.get(each.subject);
     return expected === undefined ? each : finding(each.subject, expected, each.found);
   });
-  return adminTxs.attribute(findings, provider);
+  return adminTxs.attribute(findings, history);
 }
 
 async function verifyValues(deployment: Deployment): Promise<readonly Finding[]> {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Wallet } from "ethers";
 import { stringify } from "yaml";
 import type { ListedToken } from "../../protocol/api/onchainConfig";
-import { writeAirdropFile } from "../../protocol/token/airdropList";
+import { treeFileText } from "../../runtime/airdrop/treeFile";
 import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { FINISH_MS } from "../../runtime/lifecycle";
 import type { SiteReport } from "../../services/supervisor/supervise";
@@ -82,7 +82,7 @@ export async function startLocalSite(
   const { home, remote } = chains;
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
-  writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
+  writeFileSync(join(directory, "airdrops/local.json"), [...treeFileText(LOCAL_AIRDROP)].join(""));
   const [web, monitor, indexer, sponsor, files, nostr, identity, live] = await Promise.all(
     Array.from({ length: 8 }, () => freePort()),
   );

@@ -1,5 +1,6 @@
 import { Wallet, parseEther } from "ethers";
 import { getNativeBalance, type Chain } from "../../web/src/chain/chain";
+import { readPositions } from "../../web/src/features/earn/positions";
 import { bridgeToken, quote } from "../../web/src/features/wallet/bridge/bridgeTransfer";
 import { progressOf, routesOf } from "../../web/src/features/wallet/bridge/progress";
 import { delegation } from "../../web/src/features/earn/delegations";
@@ -44,7 +45,7 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
   const user = await newcomer({ origin, fetcher: fetch });
   const { site, address } = user;
   const funds = () => Promise.all([getNativeBalance(site.home, address), balanceOf(site.cos, address)]);
-  const positions = async () => (await readStaking(site, address)).positions.rows;
+  const positions = async () => (await readPositions(site, address, { isFull: true })).rows;
   const nodeCount = async () => (await positions()).filter(({ key }) => key.startsWith("node")).length;
   const [nativeBalance, cos] = await funds();
 

@@ -44,6 +44,9 @@ function looselyGrouped(number: string, { decimalMark }: AmountFormat): Digits |
 }
 
 function digitsOf(number: string, format: AmountFormat): Digits {
+  // Most numbers of a long list have this form, which has only one reading.
+  const [, whole, fraction = ""] = /^(\d+)(?:\.(\d\d?|\d{4,}))?$/.exec(number) ?? [];
+  if (whole !== undefined && (fraction === "" || format.decimalMark !== ",")) return { whole, fraction };
   const [plain, strictlyGrouped] = readingsOf(number, format);
   if (plain === undefined) throw notAnAmount(number, format);
   const grouped = strictlyGrouped ?? (plain.fraction === "" ? undefined : looselyGrouped(number, format));

@@ -10,6 +10,8 @@ import {
   type SchemaOptions,
 } from "yaml";
 import type * as z from "zod";
+import { counted } from "../counted";
+import { exceededLimit } from "./documentLimits";
 import { InputError, tryParse } from "./inputError";
 import { schemaProblems, type KeyPath } from "./schemaProblems";
 import { cleanText, requireDecoded } from "./text";
@@ -36,6 +38,10 @@ const SYNTAX_ADVICE = {
   JSON: "Check its commas, brackets and double quotes. JSON has no comments.",
 } as const;
 
+/** The number of problems that an error lists, and the length at which it cuts off a key. */
+const MAX_PROBLEMS = 20;
+const MAX_KEY_LENGTH = 80;
+
 const BACKSLASH = "in double quotes, a backslash starts an escape. Write a path with / instead.";
 /** Matches a path such as `keys\new.json`, in which an escape has become a control character. */
 const ESCAPED_PATH = /^(?=.*\p{Cc})[\w./:\\\p{Cc}-]+\.[a-z]{2,8}$/su;
@@ -52,19 +58,27 @@ export interface DocumentProblem {
 export const describeProblem = ({ line, path, message }: DocumentProblem): string =>
   `line ${line}: ${path === "" ? "" : `${path}: `}${message}`;
 
-/** Lists all problems of a document. It quotes no value, because a document may contain secrets. */
+/** Lists the first problems of a document. It quotes no value, because a document may contain secrets. */
 export class DocumentError extends Error {
   override readonly name = "DocumentError";
 
-  constructor(readonly problems: readonly DocumentProblem[]) {
+  readonly problems: readonly DocumentProblem[];
+
+  /** @param count The number of all problems, if `found` has only the first ones. */
+  constructor(found: readonly DocumentProblem[], count = found.length) {
+    const message = `and ${counted(count - MAX_PROBLEMS, "more problem")}.`;
+    const rest = found.slice(MAX_PROBLEMS, MAX_PROBLEMS + 1).map(({ line }) => ({ line, path: "", message }));
+    const problems = [...found.slice(0, MAX_PROBLEMS), ...rest];
     super(problems.map(describeProblem).join("\n"));
+    this.problems = problems;
   }
 }
 
 /** Hides a key that is not a plain name. A missing space or colon can turn a URL or a private key into a key. */
 export function printableKey(key: PropertyKey): string {
   const name = cleanText(String(key));
-  return /^[\p{L}\p{N}_$ .-]*$/u.test(name) && !/[\da-f]{41}/i.test(name) ? name : "(hidden)";
+  if (!/^[\p{L}\p{N}_$ .-]*$/u.test(name) || /[\da-f]{41}/i.test(name)) return "(hidden)";
+  return name.length > MAX_KEY_LENGTH ? `${name.slice(0, MAX_KEY_LENGTH)}…` : name;
 }
 
 function decodingProblem(text: string, line: number): readonly DocumentProblem[] {
@@ -86,6 +100,11 @@ class Source {
     this.text = linesOf(text)
       .join("\n")
       .replace(LINE_START, (start) => start.replaceAll("\u00a0", " "));
+    const exceeded = exceededLimit(this.text);
+    if (exceeded !== undefined) {
+      const line = this.text.slice(0, exceeded.offset).split("\n").length;
+      throw new DocumentError([{ line, path: "", message: exceeded.message }]);
+    }
     this.document = parseYaml(this.text, { ...OPTIONS[format], lineCounter: this.lines, logLevel: "error" });
   }
 
@@ -215,12 +234,13 @@ export function parseDocument<Schema extends z.ZodType>(
   const result = schemaProblems(schema, value);
   if ("value" in result && unread.length === 0) return result.value;
   // A parser explains a text that it cannot read better than the schema, which only expects another type.
-  const isExplained = (path: KeyPath): boolean => unread.some((each) => each.path.join() === path.join());
-  const invalid = "value" in result ? [] : result.problems.filter(({ path }) => !isExplained(path));
-  const problems = [...unread, ...invalid].map(({ path, message }) => ({
+  const explained = new Set(unread.map(({ path }) => path.join()));
+  const invalid = "value" in result ? [] : result.problems.filter(({ path }) => !explained.has(path.join()));
+  const all = [...unread, ...invalid];
+  const problems = all.slice(0, MAX_PROBLEMS + 1).map(({ path, message }) => ({
     line: source.lineOf(path),
     path: path.map(printableKey).join("."),
     message,
   }));
-  throw new DocumentError(problems);
+  throw new DocumentError(problems, all.length);
 }

@@ -7,6 +7,7 @@ const FULL_WIDTH = /[\uff01-\uff5e]/g;
 
 /** Strips invisible characters and surrounding space, and replaces full-width characters and unusual spaces. */
 export function cleanText(text: string): string {
+  if (!/[^ -~]/.test(text)) return text.trim();
   return text
     .replace(INVISIBLE, "")
     .replace(FULL_WIDTH, (character) => character.normalize("NFKC"))

@@ -1,7 +1,8 @@
 import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { RelayerError } from "../../runtime/errors";
 import type { Prompt } from "../../runtime/secrets/passwordPrompt";
-import { readSecretFile, secretFileProblem } from "../../runtime/secrets/secretFile";
+import { readSecretFile } from "../../runtime/secrets/secretFile";
+import { fileProblem } from "../../sdk/store/userFile";
 
 /** Returns the private key for `keys import`, from a file or else from the prompt. */
 export async function readImportedKey(keyFile: string | undefined, prompt: Prompt | undefined): Promise<string> {
@@ -17,6 +18,6 @@ function keyFrom(place: string, read: () => string): string {
   try {
     return parsePrivateKey(read());
   } catch (cause) {
-    throw new RelayerError("KEYSTORE_INVALID", `${place}: ${secretFileProblem(cause)}`, { cause });
+    throw new RelayerError("KEYSTORE_INVALID", `${place}: ${fileProblem(cause)}`, { cause });
   }
 }

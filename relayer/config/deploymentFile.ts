@@ -1,12 +1,12 @@
-import { readFileSync } from "node:fs";
 import * as z from "zod";
-import { decodeText } from "../../protocol/input/decodeText";
 import { DocumentError, parseDocument } from "../../protocol/input/document";
+import { InputError } from "../../protocol/input/inputError";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import { taskCommand } from "../../runtime/hints";
 import { address } from "../../runtime/json";
 import { requireKnownJson } from "../../runtime/version";
+import { readUserText } from "../../sdk/store/userFile";
 
 const deployed = z.object({ address: address.transform((value) => value.toLowerCase()), block: z.int().nonnegative() });
 
@@ -37,11 +37,12 @@ export function readDeploymentFile(path: string, key: string): Deployed {
   const rejected = (problem: string, cause?: unknown) => configError([`${key}: ${path} ${problem}`], cause);
   let deploymentFile: Deployed;
   try {
-    const text = decodeText(readFileSync(path));
+    const text = readUserText(path, "document");
     requireKnownJson(`The deployment file ${path}`, text);
     deploymentFile = parseDocument(text, deploymentFileSchema, "json");
   } catch (error) {
     if (error instanceof RelayerError) throw error;
+    if (error instanceof InputError) throw rejected(`cannot be used: ${error.message}`, error);
     const remedy = "Use the file that the deploy task wrote: deploy/deployments/<network>.json";
     const [flaw] = error instanceof DocumentError ? error.message.split("\n") : [];
     if (flaw === undefined) throw rejected(`cannot be read. ${remedy}`, error);

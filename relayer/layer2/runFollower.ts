@@ -1,7 +1,7 @@
 import { repeat } from "../../runtime/async/loop";
 import { Notifier } from "../../runtime/async/notifier";
 import { whileSending } from "../../runtime/txManager/whileSending";
-import { RelayerError, type RelayerErrorCode } from "../../runtime/errors";
+import { RelayerError, isRetriable, type RelayerErrorCode } from "../../runtime/errors";
 import type {
   BlobReader,
   BodyReader,
@@ -63,7 +63,10 @@ export interface RollupDeps extends StateSources {
   readonly blobProver: BlobProver;
   /** Recovers transaction signers in another thread. If absent, they are recovered in the current thread. */
   readonly recovery?: SignatureRecovery;
-  /** A directory for the rules bytecode that does not fit in memory. If absent, it is read from the store again. */
+  /**
+   * An existing directory for the progress of a long search for batches, and for the rules bytecode that does not fit in
+   * memory. Without one, a restart repeats that search, and the bytecode is read from the store again.
+   */
   readonly directory?: string;
   readonly clock: Clock;
   readonly beforeBatch?: BeforeBatch;
@@ -100,6 +103,8 @@ export class RollupRunner {
   private readonly steps = new Mutex();
   private running: Running | undefined;
   private hasFailed = false;
+  /** The number of batches that this process has executed. */
+  private applied = 0;
   /** The monotonic time at which the follower's current step began or last applied a batch. Undefined between steps. */
   private progressedAt: number | undefined;
   /** It outlives `running`, so that a long search for old batches continues after the state has been reopened. */
@@ -168,7 +173,7 @@ export class RollupRunner {
       });
     };
     const follow: Step = async (until) => {
-      await this.followOnce(until);
+      if (!(await this.followOnce(until))) return;
       followed.notify();
       const wait = { facts: ["rollup"], after: this.node?.at?.block.number ?? -1n, timeoutMs: idleMs } as const;
       await Promise.all([clock.sleep(pollMs, until), this.deps.reader.untilFinal(wait, until)]);
@@ -197,13 +202,22 @@ export class RollupRunner {
     await this.node?.replica.save(true).catch((error: unknown) => emit({ kind: "failed", part: "node", error }));
   }
 
-  private async followOnce(signal: AbortSignal): Promise<void> {
+  /**
+   * Returns false if a request failed after the step had made progress. The next step then starts at once, because a
+   * backoff would grow with every such failure in a long history.
+   */
+  private async followOnce(signal: AbortSignal): Promise<boolean> {
+    const progress = (): string => `${this.batchReader?.walked ?? 0} ${this.applied}`;
+    const before = progress();
     try {
       await this.steps.runExclusive(() => this.follow(signal));
       this.hasFailed = false;
+      return true;
     } catch (error) {
       this.hasFailed = true;
-      throw error;
+      if (signal.aborted || !isRetriable(error) || progress() === before) throw error;
+      this.deps.emit({ kind: "failed", part: "node", error, retryInMs: 0 });
+      return false;
     }
   }
 
@@ -286,15 +300,18 @@ export class RollupRunner {
   }
 
   private async assemble(signal: AbortSignal): Promise<Running> {
-    const { rollup, reader, store, crypto, blobProver, recovery, clock, beforeBatch } = this.deps;
+    const { rollup, reader, store, crypto, blobProver, recovery, clock, beforeBatch, directory } = this.deps;
     const emit: RollupDeps["emit"] = (event) => {
-      if (event.kind === "batch_applied") this.progressedAt = clock.monotonic();
+      if (event.kind === "batch_applied") {
+        this.applied += 1;
+        this.progressedAt = clock.monotonic();
+      }
       this.deps.emit(event);
     };
     const { view, queue, codes } = this.readers;
     const rules = this.readers.rules.ofFollower;
     const constants = await this.readers.domain(signal);
-    this.batchReader ??= new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
+    this.batchReader ??= new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver, directory });
     const batches = this.batchReader;
     const block = await reader.finalized(signal);
     const begun = await new StartingState({

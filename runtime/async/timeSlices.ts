@@ -4,6 +4,8 @@ import { setImmediate } from "node:timers/promises";
 const SLICE_MS = { min: 1, max: 10 };
 /** The length of a slice, as a multiple of the time that the thread's other work took before it. */
 const SLICE_RATIO = 3;
+/** Reading the time takes about as long as a small step, so {@link inSlices} does it only after this many. */
+const ITEMS_PER_CHECK = 64;
 
 /**
  * Splits long-running work into time slices, so that timers and requests on the same thread do not have to wait for it
@@ -29,5 +31,15 @@ export class TimeSlices {
     const resumedAt = this.now();
     const othersMs = resumedAt - yieldedAt;
     this.endsAt = resumedAt + Math.min(Math.max(SLICE_RATIO * othersMs, SLICE_MS.min), SLICE_MS.max);
+  }
+}
+
+/** Calls `visit` for each item, and lets timers and requests run in between. */
+export async function inSlices<Item>(items: Iterable<Item>, visit: (item: Item) => unknown): Promise<void> {
+  const slices = new TimeSlices();
+  let count = 0;
+  for (const item of items) {
+    visit(item);
+    if (++count % ITEMS_PER_CHECK === 0) await slices.next();
   }
 }

@@ -9,7 +9,7 @@ import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { RelayerError } from "../errors";
 import { BUILD, dataTooNew } from "../version";
 import { ByteReader, damagedBackup } from "./byteReader";
-import { decrypt, encrypt } from "./encryption";
+import { decrypt, encrypt, type DerivedKeys } from "./encryption";
 
 /*
  * Before encryption, a backup is a gzip stream of records. Each record is a u32 length followed by JSON. The first one is
@@ -153,11 +153,12 @@ export async function writeArchive(
  */
 export async function readArchive(
   path: string,
-  { password, signal }: Pick<WriteOptions, "password" | "signal">,
+  { password, signal, keys }: Pick<WriteOptions, "password" | "signal"> & { readonly keys?: DerivedKeys },
   take: (file: ArchivedFile, manifest: Manifest) => Promise<void>,
 ): Promise<Manifest> {
-  const file = createReadStream(path);
-  const plain = connect(Readable.from(decrypt(file, password)), createGunzip(), () => undefined);
+  const file = createReadStream(path, { highWaterMark: PIECE_BYTES });
+  const gunzip = createGunzip({ chunkSize: PIECE_BYTES });
+  const plain = connect(Readable.from(decrypt(file, password, keys)), gunzip, () => undefined);
   try {
     const input = new ByteReader(plain);
     const manifest = await readManifest(input);

@@ -30,7 +30,8 @@ export class ByteReader {
       missing -= part.length;
       parts.push(part);
     }
-    return Buffer.concat(parts);
+    const [only] = parts;
+    return parts.length === 1 && Buffer.isBuffer(only) ? only : Buffer.concat(parts);
   }
 
   /** Reads `length` bytes. Throws BACKUP_DAMAGED if the stream ends before that. */

@@ -80,11 +80,18 @@ export async function* encrypt(
   }
 }
 
+/** The keys that one password has given, by the header of their backup. Deriving one takes half a second. */
+export type DerivedKeys = Map<string, ReturnType<typeof deriveKey>>;
+
 /**
  * Decrypts what {@link encrypt} produced. Every chunk is authenticated before it is yielded.
  * @throws BACKUP_DAMAGED, BACKUP_PASSWORD_INVALID or DATA_TOO_NEW.
  */
-export async function* decrypt(encrypted: AsyncIterable<Uint8Array>, password: string): AsyncGenerator<Uint8Array> {
+export async function* decrypt(
+  encrypted: AsyncIterable<Uint8Array>,
+  password: string,
+  keys: DerivedKeys = new Map(),
+): AsyncGenerator<Uint8Array> {
   const input = new ByteReader(encrypted);
   const header = await input.exactly(AT.end);
   if (!isBackup(header)) throw damagedBackup("it is not a backup file");
@@ -92,7 +99,7 @@ export async function* decrypt(encrypted: AsyncIterable<Uint8Array>, password: s
   requireKnownFormat("The backup", header.readUInt32BE(AT.format), FORMAT);
   const cost = header.readUInt32BE(AT.cost);
   if (cost < 1 || cost > COST.max) throw damagedBackup("its key derivation cost is out of range");
-  const [key, confirmation] = await deriveKey(password, header);
+  const [key, confirmation] = await keys.getOrInsertComputed(header.toString("hex"), () => deriveKey(password, header));
   if (!confirmation.equals(header.subarray(AT.confirmation, AT.hash))) {
     throw new RelayerError(
       "BACKUP_PASSWORD_INVALID",
@@ -110,7 +117,10 @@ function decryptChunk(chunk: Buffer, key: Buffer, nonce: Buffer): Buffer {
   try {
     const decipher = createDecipheriv("aes-256-gcm", key, nonce, { authTagLength: TAG_BYTES });
     decipher.setAuthTag(chunk.subarray(-TAG_BYTES));
-    return Buffer.concat([decipher.update(chunk.subarray(0, -TAG_BYTES)), decipher.final()]);
+    const plain = decipher.update(chunk.subarray(0, -TAG_BYTES));
+    // This checks the tag. GCM has no padding, so it returns no more bytes.
+    decipher.final();
+    return plain;
   } catch (error) {
     throw damagedBackup("it is truncated, or a checksum does not match", error);
   }

@@ -1,11 +1,13 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { Scalar, isPair, isScalar, visit } from "yaml";
 import { decodeText } from "../../protocol/input/decodeText";
 import { yamlTree } from "../../protocol/input/document";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireDecoded } from "../../protocol/input/text";
+import { readUserFile } from "../../sdk/store/userFile";
 import { formatYaml } from "../config/editableYaml";
+import { requireParsed } from "../config/settings";
 import { mapPostgresFiles } from "../sql/postgresUrl";
 
 /**
@@ -66,7 +68,7 @@ function mapDatabaseFiles(url: string, replace: (path: string, parameter: string
  */
 export function portableConfig(configPath: string): PortableConfig {
   const folder = dirname(resolve(configPath));
-  const original = readFileSync(configPath);
+  const original = requireParsed(configPath, () => readUserFile(configPath, "document"));
   const text = decodeText(original);
   const document = yamlTree(text);
   const inputs: { setting: string; path: string }[] = [];

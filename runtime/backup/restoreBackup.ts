@@ -1,15 +1,17 @@
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync, lstatSync, statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { Readable } from "node:stream";
-import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
-import { keepOutOfGit } from "../../sdk/store/gitIgnore";
+import { type FileSystem } from "../../sdk/store/fileSystem";
 import { requireUsable } from "../files/unusableFile";
 import { programCommand } from "../hints";
 import { readArchive, restoreRefused, type ArchivedFile, type Manifest } from "./archive";
+import { bulkFileSystem } from "./bulkFileSystem";
 import { damagedBackup } from "./byteReader";
 import type { DataItem } from "./dataItems";
+import { Drafts, draftOf } from "./drafts";
+import type { DerivedKeys } from "./encryption";
 import { remoteStores } from "./remoteStores";
 import { restoreStores, type PartReader } from "./remote/restoreStores";
 
@@ -31,6 +33,7 @@ export interface RestoreOptions {
   readonly password: string;
   readonly signal: AbortSignal;
   readonly fs?: FileSystem;
+  readonly keys?: DerivedKeys;
 }
 
 const describe = ({ program, createdAt, version }: Manifest): string =>
@@ -71,39 +74,27 @@ export async function checkBackup(path: string, options: RestoreOptions): Promis
  * @throws RESTORE_REFUSED if different data is in the way or a remote store fails, or the errors of
  * {@link checkBackup}.
  */
-export async function restoreBackup(path: string, options: RestoreOptions): Promise<readonly string[]> {
-  const { fs = nodeFileSystem } = options;
+export async function restoreBackup(path: string, given: RestoreOptions): Promise<readonly string[]> {
+  const options: RestoreOptions = { ...given, keys: new Map() };
+  const { fs = bulkFileSystem } = options;
   const missing = await missingFiles(path, options);
   const config = resolve(options.config);
-  const draftOf = (target: string): string => `${target}.restoring`;
-  const drafted: string[] = [];
-  // This includes the folders of files that an interrupted restore has written, because it may not have flushed them.
-  const folders = new Set<string>();
+  const drafts = new Drafts(fs);
   try {
-    const manifest = await read(path, options, async ({ bytes }, target) => {
-      // Deployment files are public, and their folder belongs in Git.
-      if (basename(dirname(target)) !== "deployments") keepOutOfGit(target, 0o700);
-      if (!folders.has(dirname(target))) await createFolder(fs, dirname(target), 0o700);
-      folders.add(dirname(target));
-      if (!missing.has(target)) return;
-      drafted.push(target);
-      await fs.rm(draftOf(target), { force: true });
-      await fs.writeFile(draftOf(target), bytes, { flag: "wx", mode: 0o600, flush: true });
+    const manifest = await read(path, options, async (file, target) => {
+      await drafts.prepareFolder(target);
+      if (missing.has(target)) await drafts.write(target, file);
     });
-    const publish = async (targets: readonly string[]): Promise<void> => {
-      for (const target of targets) await fs.rename(draftOf(target), target);
-      for (const folder of folders) await syncFolder(fs, folder);
-    };
     // The configuration comes last, so that the program cannot start on a part of its data.
-    const others = drafted.filter((target) => target !== config);
-    await publish(others);
+    const others = [...missing].filter((target) => target !== config);
+    await drafts.publish(others);
     // The remote stores are known only now, because loading the configuration needs the files that it names.
     const loadable = missing.has(config) ? draftOf(config) : config;
     const ofStores = await restoreRemote(path, manifest, loadable, options).catch(async (error: unknown) => {
       for (const target of others) await fs.rm(target);
       throw error;
     });
-    await publish(drafted.filter((target) => target === config));
+    await drafts.publish(missing.has(config) ? [config] : []);
     return [
       `Restored ${describe(manifest)} into ${dirname(config)}.`,
       ...ofStores,
@@ -112,7 +103,7 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
       programCommand(options.program, `run --config ${options.config}`),
     ];
   } finally {
-    for (const target of drafted) await fs.rm(draftOf(target), { force: true });
+    await drafts.discard();
   }
 }
 
@@ -140,8 +131,12 @@ async function missingFiles(path: string, options: RestoreOptions): Promise<Read
   const conflicts = [] as string[];
   // An edited configuration can give a database or bucket a new address.
   const kept = options.keepExisting ? resolve(options.config) : undefined;
+  /** The folders that do not exist yet, in which nothing can be in the way. */
+  const newFolders = new Set<string>();
   await read(path, options, async (file, target) => {
+    if (newFolders.has(dirname(target))) return void missing.add(target);
     requireUsable("read", target);
+    if (!existsSync(dirname(target))) newFolders.add(dirname(target));
     conflicts.push(...JOURNAL_SUFFIXES.map((suffix) => target + suffix).filter(existsSync));
     // `lstat` also finds a link that leads nowhere.
     if (lstatSync(target, { throwIfNoEntry: false }) === undefined) missing.add(target);
@@ -157,7 +152,8 @@ async function missingFiles(path: string, options: RestoreOptions): Promise<Read
       ].join("\n"),
     );
   }
-  for (const target of missing) {
+  const oneInEachFolder = new Map(missing.values().map((target) => [dirname(target), target]));
+  for (const target of oneInEachFolder.values()) {
     requireUsable("write", target);
     for (let folder = dirname(target); folder !== dirname(folder); folder = dirname(folder)) {
       if (missing.has(folder)) throw damagedBackup(`it has both a file and a folder at ${folder}`);

@@ -4,7 +4,8 @@ import { CREATE2_PROXY, isBsc } from "../../protocol/chains";
 import { laneSlots } from "../../protocol/crosschain/laneStorage";
 import { configError } from "../config/settings";
 import { describeError, failureCode } from "../errors";
-import type { LogFilter, VerifiedBlock } from "../ports";
+import type { VerifiedBlock } from "../ports";
+import type { LogFilter } from "../../sdk/chain/logs/logFilter";
 import { systemClock } from "../systemClock";
 import { httpUrlProblem } from "../secretUrl";
 import { EndpointQuorum } from "./endpointQuorum";
@@ -13,7 +14,7 @@ import { quantity } from "./endpoints/quantity";
 import { RpcClient } from "./endpoints/rpc";
 import type { Finality } from "./finality/agreedBlocks";
 import { recentEpochBlock, type EpochBlockOptions } from "./finality/recentEpochBlock";
-import { LogPager } from "./logs/logPager";
+import { EndpointLogs } from "./logs/endpointLogs";
 import { isPruned } from "./logs/prunedLogs";
 import { StateProofs } from "./state/stateProofs";
 
@@ -152,7 +153,7 @@ class EndpointProber {
   private readonly pool: EndpointPool;
   private readonly endpoint: Endpoint;
   private readonly contract: NonNullable<ProbeOptions["contract"]>;
-  private readonly pager: LogPager;
+  private readonly pager: EndpointLogs;
   private readonly checks: ProbeCheck[] = [];
   /** The RPC method that the running check depends on at the moment. */
   private method = "";
@@ -172,7 +173,7 @@ class EndpointProber {
     this.pool = new EndpointPool({ chainId, endpoints: [url], timeoutMs });
     this.endpoint = this.pool.endpoints[0] as Endpoint;
     this.contract = options.contract ?? { address: CREATE2_PROXY, topics: [] };
-    this.pager = new LogPager(this.endpoint, logRange);
+    this.pager = new EndpointLogs(this.endpoint, logRange);
   }
 
   async report(): Promise<EndpointReport> {

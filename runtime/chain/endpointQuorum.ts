@@ -21,7 +21,6 @@ import type {
   Fact,
   FactReader,
   FinalWait,
-  LogFilter,
   LogPage,
   ProvenEpoch,
   ServedBlob,
@@ -29,6 +28,7 @@ import type {
   VerifiedBlock,
   ViewWait,
 } from "../ports";
+import type { LogFilter } from "../../sdk/chain/logs/logFilter";
 import { AgreedBlocks, type Finality } from "./finality/agreedBlocks";
 import { Agreement, endpointsFailed } from "./endpoints/agreement";
 import { BlockTime } from "./blockTime";

@@ -1,9 +1,8 @@
-import { readFileSync } from "node:fs";
 import type { Document } from "yaml";
 import * as z from "zod";
-import { decodeText } from "../../protocol/input/decodeText";
 import { DocumentError, describeProblem, parseDocument, yamlTree } from "../../protocol/input/document";
 import { requireDecoded } from "../../protocol/input/text";
+import { readUserText } from "../../sdk/store/userFile";
 import { configError, requireParsed } from "./settings";
 import { linesOf } from "../../protocol/input/lines";
 
@@ -25,7 +24,7 @@ export interface EditableYaml {
  * @throws CONFIG_INVALID if it is malformed, or if writing it again would destroy a comment in another encoding.
  */
 export function editableYaml(path: string): EditableYaml {
-  const text = decodeText(readFileSync(path));
+  const text = requireParsed(path, () => readUserText(path, "document"));
   linesOf(text).forEach((line, at) => requireParsed(`${path}, line ${at + 1}`, () => requireDecoded(line)));
   try {
     parseDocument(text, z.record(z.string(), z.unknown()), "yaml-text");

@@ -1,9 +1,8 @@
 import { scrypt as nativeScrypt } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { Wallet, getAddress, hexlify, isError, scrypt, toUtf8Bytes, type HDNodeWallet } from "ethers";
-import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireDecoded } from "../../protocol/input/text";
+import { readUserText } from "../../sdk/store/userFile";
 import { RelayerError, describeError } from "../errors";
 import { programCommand } from "../hints";
 
@@ -32,10 +31,7 @@ export function useNativeScrypt(): void {
 
 /** Reads a keystore without decrypting it. */
 export async function readKeystore(path: string): Promise<KeystoreFile> {
-  const bytes = await readFile(path).catch((cause: unknown) => {
-    throw keystoreError(`the keystore cannot be read: ${path}`, path, cause);
-  });
-  const json = decodeText(bytes).trim();
+  const json = keystoreText(path).trim();
   try {
     const fields = JSON.parse(json) as Readonly<Record<string, unknown>>;
     const isEncrypted = Object.keys(fields).some((name) => /^(crypto|encseed)$/i.test(name));
@@ -47,6 +43,15 @@ export async function readKeystore(path: string): Promise<KeystoreFile> {
   const decoded = tryParse(() => requireDecoded(json));
   const problem = decoded instanceof InputError ? decoded.message : "the file is not an encrypted JSON keystore";
   throw keystoreError(`${path}: ${problem}`, path);
+}
+
+function keystoreText(path: string): string {
+  try {
+    return readUserText(path, "secret");
+  } catch (cause) {
+    const problem = cause instanceof InputError ? `${path}: ${cause.message}` : `the keystore cannot be read: ${path}`;
+    throw keystoreError(problem, path, cause);
+  }
 }
 
 function statedAddress(field: unknown): string | undefined {

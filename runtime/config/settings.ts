@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
 import type { z } from "zod";
-import { decodeText } from "../../protocol/input/decodeText";
 import { DocumentError, lineOfKey, parseDocument, type DocumentProblem } from "../../protocol/input/document";
 import { InputError, tryParse } from "../../protocol/input/inputError";
+import { readUserText } from "../../sdk/store/userFile";
 import { RelayerError } from "../errors";
 import { exampleConfigLink, programCommand } from "../hints";
 
@@ -34,8 +33,9 @@ const VARIABLE = /^[A-Z_]+$/;
 
 function readSettings(path: string, program: "relayer" | "site"): string {
   try {
-    return decodeText(readFileSync(path));
+    return readUserText(path, "document");
   } catch (error) {
+    if (error instanceof InputError) throw configError([`(file): ${path}: ${error.message}`], error);
     const create = `Copy ${exampleConfigLink(program)} or run \`${programCommand(program, "init")}\``;
     throw configError([`(file): ${path} cannot be read. ${create}, or select another file with --config.`], error);
   }

@@ -30,18 +30,22 @@ export const isRateLimited = (error: unknown): boolean => error instanceof HttpE
 export const tokenRequired = (): HttpError =>
   new HttpError(401, "TOKEN_REQUIRED", "This request needs a client token. Get one from /tokens/challenge.");
 
+/** The number of problems that a response lists, and the characters that it quotes for each. */
+const MAX_PROBLEMS = 8;
+const MAX_QUOTED = 100;
+
 /**
  * Parses part of a request with a schema.
  * @throws An `HttpError` with status 400 that lists the invalid parameters.
  */
 export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.output<T> {
-  const parsed = schema.safeParse(given);
+  const parsed = schema.safeParse(given, { reportInput: true });
   if (parsed.success) return parsed.data;
-  const problems = parsed.error.issues.map((issue) =>
-    issue.code === "unrecognized_keys"
-      ? `${issue.keys.join(", ")}: unknown parameter`
-      : `${issue.path.join(".")}: ${issue.code === "invalid_type" ? "is missing" : issue.message}`,
-  );
+  const problems = parsed.error.issues.slice(0, MAX_PROBLEMS).map((issue) => {
+    if (issue.code === "unrecognized_keys") return `${issue.keys.join(", ").slice(0, MAX_QUOTED)}: unknown parameter`;
+    const isMissing = issue.code === "invalid_type" && issue.input === undefined;
+    return `${issue.path.join(".").slice(0, MAX_QUOTED) || "the request"}: ${isMissing ? "is missing" : issue.message}`;
+  });
   throw new HttpError(400, "BAD_REQUEST", problems.join("; "));
 }
 

@@ -2,6 +2,7 @@ import { STATUS_CODES, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
+import { ZodError } from "zod";
 import { identifyClient, type Client } from "./client";
 import type { ClientCapacity } from "./clientLimits";
 import { FairCounter } from "./fairShare";
@@ -20,6 +21,7 @@ const MAX_BUFFERED_FOR_PONG = 4_096;
 const PING_MS = 30_000;
 const TOO_MANY = 1_013;
 const RESTARTING = 1_012;
+const MALFORMED = 1_007;
 
 /** The paths at which each HTTP server accepts upgrade requests. */
 const pathsOf = new WeakMap<Server, Set<string>>();
@@ -251,8 +253,9 @@ export class SocketServer {
     socket.pause();
     try {
       for (const text of untaken) await this.handler.received(id, client, text);
-    } catch {
-      socket.close(RESTARTING, "restarting");
+    } catch (error) {
+      if (error instanceof SyntaxError || error instanceof ZodError) socket.close(MALFORMED, "malformed message");
+      else socket.close(RESTARTING, "restarting");
     } finally {
       untaken.length = 0;
       socket.resume();

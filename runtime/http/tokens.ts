@@ -4,10 +4,11 @@ import { dirname } from "node:path";
 import { createSigner, createVerifier } from "fast-jwt";
 import { LRUCache } from "lru-cache";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
+import { fileProblem } from "../../sdk/store/userFile";
 import { configError } from "../config/settings";
 import type { Clock } from "../ports";
 import { systemClock } from "../systemClock";
-import { readHexSecret, secretFileProblem } from "../secrets/secretFile";
+import { readHexSecret } from "../secrets/secretFile";
 
 /** The total size of the verified tokens to remember. A seat token is checked again for every message on its WebSocket. */
 const CACHED_TOKEN_BYTES = 1_000_000;
@@ -75,7 +76,7 @@ export function loadSecret(setting: string, path: string, create = () => randomB
     return readHexSecret(path);
   } catch (cause) {
     const remedy = "Restore it from a backup, or generate the secret of a new site with: openssl rand -hex 32";
-    throw configError([`${setting}: ${path}: ${secretFileProblem(cause)} ${remedy}`], cause);
+    throw configError([`${setting}: ${path}: ${fileProblem(cause)} ${remedy}`], cause);
   }
 }
 

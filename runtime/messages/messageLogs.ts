@@ -1,12 +1,9 @@
 import { toBeHex } from "ethers";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { decodeMessage, type Message } from "../../protocol/crosschain/message";
-import { messageIn } from "../../sdk/bridge/findMessage";
+import { SEARCHED_BLOCKS, messageIn } from "../../sdk/bridge/findMessage";
 import type { ChainLog } from "../ports";
 import type { GatewayChain } from "./gatewayChain";
-
-/** The number of a chain's newest blocks that are searched. */
-const SEARCHED_BLOCKS = 1_000_000n;
 
 /** A message, with the place where it was sent if that is known. */
 export interface Sending {
@@ -53,7 +50,7 @@ async function search(
   isEnough: (log: ChainLog) => boolean = () => true,
 ): Promise<readonly ChainLog[]> {
   const to = await history.head();
-  const from = to < SEARCHED_BLOCKS ? 0n : to - SEARCHED_BLOCKS + 1n;
+  const from = BigInt(Math.max(0, Number(to) - SEARCHED_BLOCKS + 1));
   const { logs } = await history.search(
     { address: gateway, topics },
     { from, to, until: (page) => page.some(isEnough) },

@@ -1,7 +1,7 @@
-import { readFileSync } from "node:fs";
 import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireDecoded } from "../../protocol/input/text";
+import { fileProblem, readUserFile } from "../../sdk/store/userFile";
 import { RelayerError, type RelayerErrorCode } from "../errors";
 import { linesOf } from "../../protocol/input/lines";
 
@@ -34,9 +34,9 @@ export const passwordFileOf = (keystore: string): string => `${keystore.replace(
 /** Reads the file that holds the password of a keystore or a backup. */
 export function readPasswordFile(path: string, code: PasswordErrorCode): PasswordFile {
   try {
-    return { path, bytes: readFileSync(path) };
+    return { path, bytes: readUserFile(path, "secret") };
   } catch (cause) {
-    const message = `The password file ${path} cannot be read. Check its path and permissions.`;
+    const message = `The password file ${path}: ${fileProblem(cause)}`;
     throw new RelayerError(code, message, { context: { path }, cause });
   }
 }

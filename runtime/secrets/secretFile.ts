@@ -1,14 +1,13 @@
-import { readFileSync } from "node:fs";
-import { decodeText } from "../../protocol/input/decodeText";
 import { InputError } from "../../protocol/input/inputError";
 import { cleanText, requireText } from "../../protocol/input/text";
+import { readUserText } from "../../sdk/store/userFile";
 
 /**
  * Reads a file with one token, such as the secret of an API.
  * @throws `InputError`, or the errors of the file system.
  */
 export function readSecretFile(path: string): string {
-  const secret = requireText(decodeText(readFileSync(path)));
+  const secret = requireText(readUserText(path, "secret"));
   if (/[\r\n]/.test(secret)) throw new InputError("NOT_A_KEY", "it has several lines of text. Keep only the secret.");
   return secret;
 }
@@ -29,7 +28,7 @@ export function readHexSecret(path: string): string {
  * @throws `InputError`, or the errors of the file system.
  */
 export function readPemFile(path: string): string {
-  const text = decodeText(readFileSync(path));
+  const text = readUserText(path, "secret");
   if (!text.includes("-----BEGIN ")) {
     throw new InputError("NOT_A_KEY", "it has no -----BEGIN line. Convert it to PEM, and save this file as UTF-8.");
   }
@@ -37,9 +36,4 @@ export function readPemFile(path: string): string {
   const filled = lines.filter((line) => line !== "");
   // The headers of a key with traditional encryption must be followed by a blank line.
   return filled.map((line) => (line.startsWith("DEK-Info:") ? `${line}\n\n` : `${line}\n`)).join("");
-}
-
-/** Says why one of these functions has failed, in words that can follow the file's path and a colon. */
-export function secretFileProblem(error: unknown): string {
-  return error instanceof InputError ? error.message : "it cannot be read. Check its path and permissions.";
 }

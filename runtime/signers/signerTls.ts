@@ -1,9 +1,10 @@
 import { X509Certificate, createPrivateKey } from "node:crypto";
+import { fileProblem } from "../../sdk/store/userFile";
 import type { SignerTlsFiles } from "../config/keystore";
 import { RelayerError } from "../errors";
 import { documentLink } from "../hints";
 import type { TlsCredentials } from "../http/httpRequest";
-import { readPemFile, secretFileProblem } from "../secrets/secretFile";
+import { readPemFile } from "../secrets/secretFile";
 
 /** What the user calls each file, for error messages. */
 export type SignerTlsNames = Readonly<Record<keyof SignerTlsFiles, string>>;
@@ -118,7 +119,7 @@ function readPem<Parsed>(name: string, path: string | undefined, wanted: string,
   try {
     pem = readPemFile(path);
   } catch (error) {
-    throw invalid(`${name}: ${path}: ${secretFileProblem(error)}`);
+    throw invalid(`${name}: ${path}: ${fileProblem(error)}`);
   }
   try {
     return { pem, parsed: parse(pem) };

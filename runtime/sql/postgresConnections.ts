@@ -1,9 +1,10 @@
 import type { ConnectionOptions } from "node:tls";
 import { Pool, type Client, type ClientConfig, type PoolClient, type PoolConfig } from "pg";
+import { fileProblem } from "../../sdk/store/userFile";
 import { CONNECTION_LIFETIME_MS } from "../../sdk/transport/connectionLifetime";
 import { RelayerError, describeError } from "../errors";
 import { parsePostgresUrl, type PostgresAddress } from "./postgresUrl";
-import { readPemFile, secretFileProblem } from "../secrets/secretFile";
+import { readPemFile } from "../secrets/secretFile";
 
 /** Advice for a failed TLS handshake. The first entry whose pattern matches the error's code and message applies. */
 const TLS_ADVICE = [
@@ -34,7 +35,7 @@ function readTlsFile({ name, files }: PostgresAddress, parameter: keyof Postgres
   try {
     return path === undefined ? undefined : readPemFile(path);
   } catch (cause) {
-    const message = `Cannot use ${path}, which is the ${parameter} of ${name}: ${secretFileProblem(cause)}`;
+    const message = `Cannot use ${path}, which is the ${parameter} of ${name}: ${fileProblem(cause)}`;
     throw new RelayerError("CONFIG_INVALID", message, { cause });
   }
 }

@@ -8,10 +8,10 @@ import {
   messageIdSeq,
   parseInteroperableAddress,
 } from "../../protocol/crosschain/message";
+import { searchLogs } from "../chain/logs/searchLogs";
 
-/** The number of blocks that public RPC endpoints allow in one log query. */
-const LOG_WINDOW = 5_000;
-const MAX_LOG_WINDOWS = 200;
+/** The number of a chain's newest blocks in which a message is searched. The gateway does not store when it was sent. */
+export const SEARCHED_BLOCKS = 1_000_000;
 
 /**
  * Finds a cross-chain message in the logs of the chain that sent it, and encodes it for `GatewayClient.retry`.
@@ -20,7 +20,7 @@ const MAX_LOG_WINDOWS = 200;
  * @param gateway The address of the source chain's gateway.
  * @param id The message ID.
  * @param transaction The hash of the transaction that sent the message. Without it, the function searches the last
- *   million blocks, which takes up to 200 log queries.
+ *   million blocks.
  * @returns The encoded message as a hex string, or undefined if it was not found.
  */
 export async function findMessage(
@@ -36,14 +36,11 @@ export async function findMessage(
     );
     return found && messageIn(found);
   }
-  let toBlock = await provider.getBlockNumber();
-  for (let window = 0; window < MAX_LOG_WINDOWS && toBlock >= 0; ++window) {
-    const fromBlock = Math.max(0, toBlock - LOG_WINDOW + 1);
-    const [found] = await provider.getLogs({ address: gateway, topics, fromBlock, toBlock });
-    if (found !== undefined) return messageIn(found);
-    toBlock = fromBlock - 1;
-  }
-  return undefined;
+  const toBlock = await provider.getBlockNumber();
+  const fromBlock = Math.max(0, toBlock - SEARCHED_BLOCKS + 1);
+  const until = (page: readonly Log[]): boolean => page.length > 0;
+  const [found] = await searchLogs(provider, { address: gateway, topics, fromBlock, toBlock, until });
+  return found && messageIn(found);
 }
 
 /** Rebuilds the encoded message from its `MessageSent` event. */

@@ -13,8 +13,11 @@ import { decodeRevert, revertError, type KnownErrors, type PreparedCall } from "
 
 /** Executes `eth_call`. An ethers provider or a connected ethers signer is a `ChainReader`. */
 export interface ChainReader {
-  /** Returns the call's result as a hex string. If the call reverts, the thrown error must contain the revert data. */
-  call(request: { to: string; data: string; from?: string }): Promise<string>;
+  /**
+   * Returns the call's result as a hex string. If the call reverts, the thrown error must contain the revert data. A
+   * request without `to` runs its data as creation code, which reads many values at once.
+   */
+  call(request: { to?: string; data: string; from?: string }): Promise<string>;
   /** A signer's provider. It is used in the signer's place, because a signer can only simulate its own calls. */
   readonly provider?: Pick<ChainReader, "call"> | null;
 }

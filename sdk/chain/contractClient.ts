@@ -14,23 +14,14 @@ import { withGasMargin } from "../../protocol/gasMargin";
 import { parseRevert } from "../../protocol/revertData";
 import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
+import { firstBlockWhere } from "./logs/firstBlockWhere";
+import { searchLogs, type ProviderSearch } from "./logs/searchLogs";
 import { UNFUNDED } from "./preparedCall";
 import { hasReverted } from "./awaitReceipt";
 import { sendAndConfirm, type Request } from "./sendAndConfirm";
 
-/** The maximum number of blocks per `eth_getLogs` request, which is the limit of BSC's RPC endpoints. */
-const LOG_BLOCKS = 5_000;
-/**
- * The smallest block range to try. An RPC endpoint that rejects a range this small is assumed not to serve logs at all.
- */
-const MIN_LOG_BLOCKS = 250;
 /** The number of transaction receipts to request concurrently. */
 const RECEIPTS_AT_ONCE = 16;
-/**
- * The initial step size, in blocks, when searching backwards from the latest block for a timestamp. It doubles after
- * each step.
- */
-const FIRST_DISTANCE = 16;
 
 /** The optional parts of a transaction that {@link ContractClient.write} sends. */
 export interface WriteOptions {
@@ -63,10 +54,18 @@ export class ContractClient<Abi extends AbiTypes> {
    * Calls a function with `eth_call`. Returns its only result, or all of them if it has several.
    * @throws `CHAIN_REVERTED` with the contract's error if the call reverts, or `CHAIN_FAILED` if the request fails.
    */
-  async read<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name>): Promise<Returned<Abi, Name>> {
+  async read<Name extends FunctionName<Abi>>(
+    method: Name,
+    args: Args<Abi, Name>,
+    blockTag?: number,
+  ): Promise<Returned<Abi, Name>> {
     const data = this.abi.encodeFunctionData(method, args);
     try {
-      const response = await this.provider.call({ to: this.address, data });
+      const response = await this.provider.call({
+        to: this.address,
+        data,
+        ...(blockTag !== undefined && { blockTag }),
+      });
       return this.abi.decodeReturned(method, response);
     } catch (cause) {
       throw this.explain(method, cause);
@@ -101,38 +100,32 @@ export class ContractClient<Abi extends AbiTypes> {
   }
 
   /**
-   * Fetches the contract's logs that match `topics`, searching backwards from the latest block until `isEnough` returns
-   * true or `fromBlock` is reached. The logs are returned oldest first.
-   *
-   * If a request fails, it is retried with half the block range, as long as the range stays at or above
-   * {@link MIN_LOG_BLOCKS}.
+   * Reads the contract's logs from the newest block of a range back, and returns them oldest first.
+   * @throws `CHAIN_FAILED` if the RPC endpoint does not serve them.
    */
-  async logsBackwards(
-    topics: readonly (string | null)[],
-    fromBlock: number,
-    isEnough: (logs: readonly Log[]) => boolean,
-  ): Promise<readonly Log[]> {
-    let found: readonly Log[] = [];
-    try {
-      let to = await this.provider.getBlockNumber();
-      let blocks = LOG_BLOCKS;
-      while (to >= fromBlock) {
-        const from = Math.max(fromBlock, to - blocks + 1);
-        const filter = { address: this.address, topics: [...topics], fromBlock: from, toBlock: to };
-        const logs = await this.provider.getLogs(filter).catch((cause: unknown) => {
-          if (blocks / 2 < MIN_LOG_BLOCKS) throw cause;
-          blocks /= 2;
-          return undefined;
-        });
-        if (logs === undefined) continue;
-        found = [...logs, ...found];
-        if (isEnough(found)) return found;
-        to = from - 1;
-      }
-      return found;
-    } catch (cause) {
+  logs(search: Omit<ProviderSearch, "address">): Promise<readonly Log[]> {
+    return searchLogs(this.provider, { ...search, address: this.address }).catch((cause: unknown) => {
       throw this.explain("getLogs", cause);
-    }
+    });
+  }
+
+  /** Returns the latest block whose timestamp is at or before `second`, a Unix time, or else the first block. */
+  async blockAt(second: bigint): Promise<number> {
+    const isLater = ({ timestamp }: Block): boolean => BigInt(timestamp) > second;
+    const latest = await this.block("latest");
+    if (!isLater(latest)) return latest.number;
+    const later = await firstBlockWhere(latest.number, async (number) => isLater(await this.block(number)));
+    return Math.max(0, later - 1);
+  }
+
+  /**
+   * Returns the oldest block for which the RPC endpoint shows that a lasting change had happened. A node that keeps no
+   * old state shows it only for recent blocks, so the change is in that block or an earlier one.
+   * @param hasHappened Reads the state of a block. It must be true for the latest one.
+   */
+  async blockSince(hasHappened: (block: number) => Promise<boolean>): Promise<number> {
+    const { number } = await this.block("latest");
+    return firstBlockWhere(number, (block) => hasHappened(block).catch(() => false));
   }
 
   /**
@@ -145,7 +138,7 @@ export class ContractClient<Abi extends AbiTypes> {
       log.address.toLowerCase() === this.address.toLowerCase() &&
       topics.every((topic, index) => topic === null || topic === log.topics[index]);
     const found: Log[] = [];
-    let block = await this.blockAt(second);
+    let block = await this.block(await this.blockAt(second));
     while (BigInt(block.timestamp) === second) {
       found.unshift(...(await this.logsIn(block)).filter(isMeant));
       block = await this.block(block.number - 1);
@@ -172,23 +165,6 @@ export class ContractClient<Abi extends AbiTypes> {
     });
     if (block === null) throw new SdkError("CHAIN_FAILED", { context: { method: "getBlock" } });
     return block;
-  }
-
-  /** Finds the latest block whose timestamp is at or before `second`, a Unix time. */
-  private async blockAt(second: bigint): Promise<Block> {
-    const isLater = ({ timestamp }: Block): boolean => BigInt(timestamp) > second;
-    let later = await this.block("latest");
-    let found = later;
-    for (let distance = FIRST_DISTANCE; isLater(found) && found.number > 0; distance *= 2) {
-      later = found;
-      found = await this.block(Math.max(0, found.number - distance));
-    }
-    while (later.number - found.number > 1) {
-      const middle = await this.block(Math.floor((found.number + later.number) / 2));
-      if (isLater(middle)) later = middle;
-      else found = middle;
-    }
-    return found;
   }
 
   /** Reads all logs of a block from its receipts. */

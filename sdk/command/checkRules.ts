@@ -1,15 +1,14 @@
-import { readFileSync } from "node:fs";
 import { getBytes, isHexString, type InterfaceAbi } from "ethers";
 import { equipmentId } from "../../protocol/game/assetId";
 import { callGasProblem, describeCallGas, missingFunctions, rejectionReason } from "../../protocol/game/rulesCheck";
 import { isSinglePlayer } from "../../protocol/api/hostedGames";
+import { readUserText } from "../store/userFile";
 import { CommandError } from "./commandError";
 import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
 import { playTrialMatches } from "../live/trialMatches";
 import { rulesOfCode } from "../rules/ruleBook";
 import { TEST_GAME_ID, testRules } from "../rules/testRules";
 import { playTrials } from "../rules/trialGames";
-import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireText } from "../../protocol/input/text";
 
@@ -147,8 +146,9 @@ function hexOf(path: string, text: string): string {
 
 function read(path: string): string {
   try {
-    return decodeText(readFileSync(path));
+    return readUserText(path, "build");
   } catch (cause) {
+    if (cause instanceof InputError) throw new CommandError(`${path}: ${cause.message}`, { cause });
     throw new CommandError(`Cannot read ${path}. Check the path, and compile the rules first.`, { cause });
   }
 }

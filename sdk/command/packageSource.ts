@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { decodeText } from "../../protocol/input/decodeText";
+import { readProjectFile } from "./projectFile";
 
 interface Lockfile {
   readonly packages?: Readonly<Record<string, { readonly resolved?: string }>>;
@@ -32,7 +33,7 @@ function recordedSource(folder: string): string | undefined {
   const lockfile = join(project, "node_modules/.package-lock.json");
   if (!existsSync(lockfile)) return undefined;
 
-  const { packages } = JSON.parse(decodeText(readFileSync(lockfile))) as Lockfile;
+  const { packages } = JSON.parse(decodeText(readProjectFile(lockfile))) as Lockfile;
   const resolved = packages?.[relative(project, folder).replaceAll(sep, "/")]?.resolved ?? "";
   // The query of a download link is usually a signature or a token.
   if (resolved.includes("?")) return undefined;

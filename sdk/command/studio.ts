@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { JsonRpcProvider, MaxUint256, Wallet } from "ethers";
 import * as z from "zod";
@@ -7,7 +7,6 @@ import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegi
 import type { OnchainConfig } from "../../protocol/api/onchainConfig";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
-import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { parseAddress } from "../../protocol/input/address";
@@ -18,6 +17,7 @@ import { SdkError } from "../errors";
 import { RecordError } from "../records/recordError";
 import { ask, type Server } from "../site/server";
 import { keepOutOfGit } from "../store/gitIgnore";
+import { readUserText } from "../store/userFile";
 import { CommandError } from "./commandError";
 import { parseJsonFile, readProjectText } from "./projectFile";
 import { requireServedContracts } from "./servedContracts";
@@ -102,7 +102,7 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
         "never commit it.",
     );
   }
-  const key = tryParse(() => parsePrivateKey(given ?? decodeText(readFileSync(file))));
+  const key = tryParse(() => parsePrivateKey(given ?? readUserText(file, "secret")));
   if (!(key instanceof InputError)) return key;
   throw new CommandError(`${given === undefined ? KEY_FILE : "STUDIO_KEY"}: ${key.message}`);
 }

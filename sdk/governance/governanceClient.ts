@@ -23,6 +23,7 @@ import {
 import { ROLE_ERRORS } from "../../protocol/contractErrors/roles";
 import { TOKEN_ERRORS } from "../../protocol/contractErrors/tokens";
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
+import { searchLogs } from "../chain/logs/searchLogs";
 import type { KnownErrors, PreparedCall } from "../chain/preparedCall";
 import type { GovernorRules, Grant, Proposal, ProposalStatus, VotingPower } from "./governanceTypes";
 import { withContracts, type ReceiverFacts } from "../receivers/receiverRule";
@@ -91,17 +92,18 @@ export class GovernanceClient {
 
   /**
    * Returns the proposals that were created in a range of blocks, oldest first. Their calls and descriptions are stored
-   * only in logs. This makes one `eth_getLogs` request, so split the range if your RPC endpoint limits it.
+   * only in logs. It adapts to the limits of your RPC endpoint, so a long range can take many requests.
    *
    * @param fromBlock The first block to search, such as `deployment.contract("StakeGovernor").block`.
    */
   async proposals(
-    provider: Pick<Provider, "getLogs">,
+    provider: Pick<Provider, "getLogs" | "getBlockNumber">,
     fromBlock: number,
     toBlock: number | "latest" = "latest",
   ): Promise<readonly (Proposal & { readonly block: number })[]> {
     const topics = [STAKE_GOVERNOR.getEvent("ProposalCreated").topicHash];
-    const logs = await provider.getLogs({ address: this.address, topics, fromBlock, toBlock });
+    const newest = toBlock === "latest" ? await provider.getBlockNumber() : toBlock;
+    const logs = await searchLogs(provider, { address: this.address, topics, fromBlock, toBlock: newest });
     return logs.map(({ data, blockNumber }) => ({
       id: BigInt(data.slice(0, 66)),
       block: blockNumber,

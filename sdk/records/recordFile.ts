@@ -1,9 +1,9 @@
 import { glob, readFile, rm } from "node:fs/promises";
-import { homedir } from "node:os";
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, join } from "node:path";
 import * as z from "zod";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile, syncFolder } from "../store/fileSystem";
+import { userFolder } from "../store/userFolder";
 import { RecordError, UnusableFolderError } from "./recordError";
 
 // The file of an unfinished command. It needs Node.
@@ -65,11 +65,7 @@ export type Response = z.infer<typeof RESPONSE>;
 export type Step = Readonly<z.infer<typeof STEP>>;
 export type RecordContent = Readonly<z.infer<typeof RECORD>>;
 
-/** Returns the folder of this user's records, as the XDG Base Directory Specification defines it. */
-function recordsFolder(): string {
-  const { XDG_STATE_HOME: chosen = "" } = process.env;
-  return join(isAbsolute(chosen) ? chosen : join(homedir(), ".local", "state"), "cos-gamenet", "commands");
-}
+const recordsFolder = (): string => join(userFolder("state"), "commands");
 
 export function recordPath(genesisHash: string, account: string, commandId: string): string {
   return join(recordsFolder(), genesisHash, account.toLowerCase(), `${commandId}.json`);

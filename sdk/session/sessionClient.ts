@@ -50,6 +50,8 @@ const PHASES: readonly SessionPhase[] = ["none", "open", "playing", "settled", "
 
 /** The number of attempts to read a consistent snapshot of a session that keeps changing, after which `view` fails. */
 const READ_ATTEMPTS = 10;
+/** An upper bound for the number of blocks that have the same timestamp. */
+const MAX_BLOCKS_PER_SECOND = 500;
 
 /** A snapshot of a session in the `GameEngine` contract. */
 export interface SessionView {
@@ -250,8 +252,12 @@ export class SessionClient {
    * @returns The payouts in seat order, or `undefined` if no event is found, as for a running or voided session.
    */
   async payouts(sessionId: bigint, fromBlock: number): Promise<readonly bigint[] | undefined> {
+    const { phase, endedAt } = await this.engine.read("sessionOf", [sessionId]);
+    if (PHASES[Number(phase)] !== "settled") return undefined;
     const topics = [GAME_ENGINE.getEvent("SessionSettled").topicHash, wordToHex(sessionId)];
-    const [log] = await this.engine.logsBackwards(topics, fromBlock, (logs) => logs.length > 0);
+    const toBlock = await this.engine.blockAt(endedAt);
+    const oldest = Math.max(fromBlock, toBlock - MAX_BLOCKS_PER_SECOND);
+    const [log] = await this.engine.logs({ topics, fromBlock: oldest, toBlock, until: (page) => page.length > 0 });
     return log === undefined ? undefined : [...GAME_ENGINE.decodeEventLog("SessionSettled", log).payouts];
   }
 

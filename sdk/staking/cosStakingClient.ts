@@ -1,4 +1,5 @@
 import { COS_STAKING, type COSStakingAbi } from "../../protocol/abi/cosStaking";
+import { batchedReader } from "../chain/batchedReader";
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { Permit, PreparedCall } from "../chain/preparedCall";
 import { StakePoolClient, type OpenedPosition, type ReceiptLogs } from "./stakePoolClient";
@@ -45,11 +46,12 @@ export class COSStakingClient extends StakePoolClient {
    * @param deployment The home chain's deployment, which must have `COSStaking` and `COSToken`.
    */
   constructor(reader: ChainReader, deployment: ContractAddresses) {
+    const batched = batchedReader(reader);
     const { address } = deployment.contract("COSStaking");
     const errors = stakingErrors(COS_STAKING);
     const cos = deployment.contract("COSToken").address;
-    super(address, reader, errors, withContracts({ COSStaking: address, token: cos }, deployment.known), "token");
-    this.contract = new BoundContract(address, COS_STAKING, reader, errors);
+    super(address, batched, errors, withContracts({ COSStaking: address, token: cos }, deployment.known), "token");
+    this.contract = new BoundContract(address, COS_STAKING, batched, errors);
     this.cos = cos;
   }
 

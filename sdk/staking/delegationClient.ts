@@ -1,5 +1,6 @@
 import { DELEGATION, type DelegationAbi } from "../../protocol/abi/delegation";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../protocol/abi/validatorRegistry";
+import { batchedReader } from "../chain/batchedReader";
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { Permit, PreparedCall } from "../chain/preparedCall";
 import { stakingErrors } from "./stakingErrors";
@@ -91,11 +92,12 @@ export class DelegationClient {
    * @param deployment The home chain's deployment, which must have `Delegation`, `ValidatorRegistry` and `COSToken`.
    */
   constructor(reader: ChainReader, deployment: ContractAddresses) {
+    const batched = batchedReader(reader);
     const registry = deployment.contract("ValidatorRegistry").address;
     const errors = stakingErrors(DELEGATION);
     this.address = deployment.contract("Delegation").address;
-    this.contract = new BoundContract(this.address, DELEGATION, reader, errors);
-    this.registry = new BoundContract(registry, VALIDATOR_REGISTRY, reader, errors);
+    this.contract = new BoundContract(this.address, DELEGATION, batched, errors);
+    this.registry = new BoundContract(registry, VALIDATOR_REGISTRY, batched, errors);
     this.cos = deployment.contract("COSToken").address;
     const own = { Delegation: this.address, ValidatorRegistry: registry, token: this.cos };
     this.receivers = { contracts: withContracts(own, deployment.known), payment: "token" };

@@ -1,4 +1,5 @@
 import { NODE_STAKING, type NodeStakingAbi } from "../../protocol/abi/nodeStaking";
+import { batchedReader } from "../chain/batchedReader";
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { PreparedCall } from "../chain/preparedCall";
 import { StakePoolClient, type OpenedPosition, type ReceiptLogs } from "./stakePoolClient";
@@ -52,10 +53,11 @@ export class NodeStakingClient extends StakePoolClient {
    * @param deployment The home chain's deployment, which must have `NodeStaking`.
    */
   constructor(reader: ChainReader, deployment: ContractAddresses) {
+    const batched = batchedReader(reader);
     const { address } = deployment.contract("NodeStaking");
     const errors = stakingErrors(NODE_STAKING);
-    super(address, reader, errors, withContracts({ NodeStaking: address }, deployment.known), "native");
-    this.contract = new BoundContract(address, NODE_STAKING, reader, errors);
+    super(address, batched, errors, withContracts({ NodeStaking: address }, deployment.known), "native");
+    this.contract = new BoundContract(address, NODE_STAKING, batched, errors);
   }
 
   /** Reads the price and availability of a kind of node. */

@@ -9,7 +9,6 @@ export const NEVER = 2n ** 64n - 1n;
 
 /** The number of expired positions that one update settles: `StakePool.MAX_STEPS`. */
 const MAX_STEPS = 100;
-const OWNERS_AT_ONCE = 50;
 const DAY_SECONDS = 86_400n;
 
 /** A pool's rewards and totals, as of the pool's last transaction. Times are in Unix seconds. */
@@ -96,7 +95,8 @@ export abstract class StakePoolClient {
       this.pool.read("totalWeight", []),
       this.totalStaked(),
       this.pool.read("syncedAt", []),
-      this.pool.read("poke", [MAX_STEPS]),
+      // A sender keeps this simulation out of the batch, in which no call may change state.
+      this.pool.read("poke", [MAX_STEPS], this.address),
     ]);
     return { rewardRate, paidRate, fundedUntil, totalWeight, totalStaked, syncedAt, needsUpdate: !isCurrent };
   }
@@ -125,19 +125,15 @@ export abstract class StakePoolClient {
   /**
    * Reads an account's positions, including those that were withdrawn.
    *
-   * The contract does not list positions by owner, so this makes one request for each ID that it checks. In a large
-   * pool, pass `candidates` from an indexer, or from the pool's `Pledged` or `NodePledged` logs.
+   * The contract does not list positions by owner, so this makes one request for every hundred IDs that it checks.
+   * In a large pool, pass `candidates` from an indexer, or from the pool's `Pledged` or `NodePledged` logs.
    *
    * @param candidates The IDs to check. The default is every position in the pool.
    */
   async positionsOf(account: string, candidates?: readonly bigint[]): Promise<readonly StakePosition[]> {
     const ids = candidates ?? Array.from({ length: Number(await this.lastPositionId()) }, (_, at) => BigInt(at + 1));
-    const own: bigint[] = [];
-    for (let first = 0; first < ids.length; first += OWNERS_AT_ONCE) {
-      const batch = ids.slice(first, first + OWNERS_AT_ONCE);
-      const owners = await Promise.all(batch.map((id) => this.ownerOf(id)));
-      own.push(...batch.filter((_, at) => owners[at]?.toLowerCase() === account.toLowerCase()));
-    }
+    const owners = await Promise.all(ids.map((id) => this.ownerOf(id)));
+    const own = ids.filter((_, at) => owners[at]?.toLowerCase() === account.toLowerCase());
     return Promise.all(own.map((id) => this.position(id)));
   }
 

@@ -15,9 +15,10 @@ import { GameFiles } from "./gameFiles";
 import { Bans, blocked, placeOf } from "./pinning/bans";
 import { Catalog, storedCatalog } from "./pinning/catalog";
 import { Peers } from "./pinning/peers";
+import { Plan } from "./pinning/plan";
 import { PAGE_ROWS, type ChainPort, type IndexerPort, type Square } from "./pinning/sources";
 import { Space } from "./pinning/space";
-import { PRIORITY, wantOf } from "./pinning/want";
+import { PRIORITY, wantOf, type Named } from "./pinning/want";
 import { WorldFiles } from "./pinning/worldFiles";
 import type { Bucket } from "./store/bucket";
 import { FileStore } from "./store/fileStore";
@@ -32,6 +33,11 @@ const HOUR_MS = 3_600_000;
  */
 const PAUSE_MS = { idle: [MINUTE_MS, 2_000], hinted: [2_000, 250] } as const;
 /**
+ * A sweep and a listing of the bucket read all of its blocks. So that they take the same share of the server's time at
+ * any size, each waits this long after the last one for every thousand blocks, in milliseconds.
+ */
+const PAUSE_PER_THOUSAND_MS = 30_000;
+/**
  * The rate limit for map queries that are forwarded to the indexer, as a rate per second and a burst size. Queries over
  * the limit are served from the local catalog.
  */
@@ -45,6 +51,9 @@ const INDEXER_DOWN_MS = 10_000;
  * expected, because a site's indexer starts later than its file server.
  */
 const WARN_FROM_MS = 30_000;
+
+/** The plan reads the files of all games together, so any game stands for them. */
+const ALL_GAMES = { game: 0 };
 
 export type FileServerSettings = Omit<FilesConfig, "host" | "port" | "directory" | "s3">;
 
@@ -73,6 +82,7 @@ export class FileServer {
   readonly allowance: Allowance;
   private readonly catalog: Catalog;
   private readonly world: WorldFiles;
+  private readonly plan: Plan;
   private readonly space: Space;
   private readonly liveGrids: RateLimit;
   /**
@@ -82,6 +92,9 @@ export class FileServer {
   private readonly notifiers = { hint: new Notifier(), named: new Notifier(), stored: new Notifier() };
   private progress: Pick<FileServerStatus, "readAt" | "copiedAt" | "missing"> = {};
   private sweptAt = -Infinity;
+  /** True if a reference has changed since the last sweep. */
+  private hasChanged = false;
+  private relistedAt = -Infinity;
   private indexerFailedAt = -Infinity;
 
   private constructor(
@@ -89,20 +102,23 @@ export class FileServer {
     readonly ports: FileServerPorts,
   ) {
     const { bucket, chain, clock, log, blockMs = 10_000 } = ports;
-    const changed = (): void => {
-      this.space.replan();
+    const changed = (namer?: NamedBy): void => {
+      this.hasChanged = true;
+      if (namer !== undefined) return plan.namerChanged(namer);
+      plan.bansChanged();
       this.sweptAt = -Infinity;
     };
-    const named = async () => {
-      const { wants, banned } = await this.world.all();
-      return { wants: [...wants, ...(await this.games.wants())], banned };
-    };
-    this.store = new FileStore(bucket, clock);
+    const named = async (namer: NamedBy): Promise<Named> =>
+      "game" in namer ? { wants: await this.games.wants(), banned: [] } : this.world.named(namer);
+    const onPresence = settings.seeding && ((cid: string, isPresent: boolean) => this.torrents.offer(cid, isPresent));
+    this.store = new FileStore(bucket, (cid) => plan.blockChanged(cid));
     this.bans = new Bans(settings.denylist);
+    const plan = new Plan({ store: this.store, bans: this.bans, named, onPresence });
+    this.plan = plan;
     this.catalog = new Catalog(ports, this.bans, clock, changed);
     this.world = new WorldFiles(this.catalog, this.store, this.bans, settings.owner);
-    this.games = new GameFiles(this.store, settings, chain, changed);
-    this.space = new Space(this.store, settings.maxBytes, this.bans, named, clock, ports.disk);
+    this.games = new GameFiles(this.store, settings, chain, () => changed(ALL_GAMES));
+    this.space = new Space(this.store, settings.maxBytes, plan, clock, ports.disk);
     this.peers = new Peers({ peers: settings.peers, blockMs }, this.space, this.store, clock, log);
     this.torrents = new Torrents(this.store, this.bans);
     this.allowance = new Allowance(settings.requestsPerSecond, clock);
@@ -115,7 +131,7 @@ export class FileServer {
    */
   static async open(settings: FileServerSettings, ports: FileServerPorts): Promise<FileServer> {
     const fileServer = new FileServer(settings, ports);
-    await fileServer.store.used();
+    await fileServer.relist();
     await fileServer.catalog.open();
     return fileServer;
   }
@@ -176,7 +192,7 @@ export class FileServer {
       if (hasLists) this.progress = { ...this.progress, readAt };
     } finally {
       this.notifiers.named.notify();
-      if (!signal.aborted && clock.monotonic() - this.sweptAt >= HOUR_MS) await this.sweep();
+      if (!signal.aborted) await this.tidy();
     }
   }
 
@@ -191,8 +207,8 @@ export class FileServer {
 
   /** Registers the locally stored files with the BitTorrent seeder. */
   async seed(signal: AbortSignal): Promise<void> {
-    const cids = (await this.space.plan()).present.map(({ cid }) => cid);
-    await this.torrents.seed(cids, signal);
+    await this.space.plan();
+    await this.torrents.seed(signal);
   }
 
   /** Returns the background loops that keep this file server up to date. */
@@ -234,8 +250,25 @@ export class FileServer {
     ];
   }
 
+  private async tidy(): Promise<void> {
+    const now = this.ports.clock.monotonic();
+    const pauseMs = Math.min(PAUSE_PER_THOUSAND_MS * Math.floor(this.store.sizes.size / 1_000), HOUR_MS);
+    if (now - this.relistedAt >= Math.max(pauseMs, MINUTE_MS)) await this.relist();
+    if (now - this.sweptAt >= (this.hasChanged ? pauseMs : HOUR_MS)) await this.sweep();
+    // The plan decides which of the owner's files are withheld, which must not wait for a sweep.
+    await this.space.plan();
+  }
+
+  private async relist(): Promise<void> {
+    await this.space.relist();
+    this.relistedAt = this.ports.clock.monotonic();
+    // Another site may have published a game.
+    this.plan.namerChanged(ALL_GAMES);
+  }
+
   private async sweep(): Promise<void> {
     this.sweptAt = this.ports.clock.monotonic();
+    this.hasChanged = false;
     try {
       // Sites can share a bucket. If an upgraded one has saved a newer catalog, this throws before anything is deleted.
       await storedCatalog(this.ports.bucket);
@@ -256,11 +289,11 @@ export class FileServer {
   }
 
   private async findNamer(file: FileId): Promise<NamedBy> {
-    const { present, missing } = await this.space.plan();
+    const wants = (await this.space.plan()).wantsOf(file.cid);
     const remedy =
       "This file server knows of no reference to the file. Add ?parcel=x,y, ?creation=, ?account= or " +
       "?game= to the URL.";
-    return wantOf([...missing, ...present], file, remedy).namedBy;
+    return wantOf(wants, file, remedy).namedBy;
   }
 
   private async liveGrid(square: Square): Promise<readonly GridParcel[] | undefined> {

@@ -1,12 +1,13 @@
 import { configError } from "../../runtime/config/settings";
 import type { ErrorLog } from "../../runtime/http/httpError";
+import { fileProblem } from "../../sdk/store/userFile";
 import type { FilesConfig } from "./filesConfig";
 import type { Bucket } from "./store/bucket";
 import { diskBucket } from "./store/diskBucket";
 import { probeBucket } from "./store/probeBucket";
 import { s3Bucket } from "./store/s3Bucket";
 import { S3Store, type S3Settings } from "./store/s3Store";
-import { readSecretFile, secretFileProblem } from "../../runtime/secrets/secretFile";
+import { readSecretFile } from "../../runtime/secrets/secretFile";
 
 export type S3Config = NonNullable<FilesConfig["s3"]>;
 
@@ -27,7 +28,7 @@ function withSecret({ secretFile, ...settings }: S3Config): S3Settings {
   try {
     return { ...settings, secretAccessKey: readSecretFile(secretFile) };
   } catch (cause) {
-    const problem = `${secretFile}: ${secretFileProblem(cause)} It must contain the S3 secret access key.`;
+    const problem = `${secretFile}: ${fileProblem(cause)} It must contain the S3 secret access key.`;
     throw configError([`files.s3.secretFile: ${problem}`], cause);
   }
 }

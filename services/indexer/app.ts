@@ -1,7 +1,8 @@
 import type { Match } from "../../protocol/api/indexerApi";
 import type { AbiTypes, AnyAbi, EventFields, EventName } from "../../protocol/contractAbi";
 import type { Log } from "../../runtime/log/log";
-import type { Clock, LogFilter, LogPage, VerifiedBlock } from "../../runtime/ports";
+import type { Clock, LogPage, VerifiedBlock } from "../../runtime/ports";
+import type { LogFilter } from "../../sdk/chain/logs/logFilter";
 import type { Indexer, Route } from "./route";
 import type { ChainSource } from "./chainSource";
 import type { AnyHandlers } from "./handlers/handler";

@@ -1,7 +1,8 @@
 import type { AbiTypes, ContractAbi, Views } from "../../protocol/contractAbi";
 import { linkAbort } from "../../runtime/async/abort";
 import { RelayerError } from "../../runtime/errors";
-import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../runtime/ports";
+import type { ChainLog, LogPage, VerifiedBlock } from "../../runtime/ports";
+import type { LogFilter } from "../../sdk/chain/logs/logFilter";
 import { decodeCallResult } from "../../runtime/chain/callResult";
 import { EndpointPool, type EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";

@@ -13,9 +13,10 @@ import { openHeader } from "../../sdk/nostr/lock";
 import { RelayLink, type LinkHandlers } from "../../sdk/nostr/relayLink";
 import { vouchesFor } from "../../sdk/nostr/voucher";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
+import { fileProblem } from "../../sdk/store/userFile";
 import type { Holdings } from "./holdings";
 import type { NostrConfig } from "./nostrConfig";
-import { readHexSecret, secretFileProblem } from "../../runtime/secrets/secretFile";
+import { readHexSecret } from "../../runtime/secrets/secretFile";
 
 const CACHE_SIZE = 10_000;
 /**
@@ -101,7 +102,7 @@ export function loadKeyServerKey(path: string): Uint8Array {
     return Buffer.from(readHexSecret(path), "hex");
   } catch (cause) {
     const remedy = "Locked files need this key, so restore it from a backup if it is damaged.";
-    throw configError([`nostr.keyFile: ${path}: ${secretFileProblem(cause)} ${remedy}`], cause);
+    throw configError([`nostr.keyFile: ${path}: ${fileProblem(cause)} ${remedy}`], cause);
   }
 }
 

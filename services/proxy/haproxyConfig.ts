@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
-import { decodeText } from "../../protocol/input/decodeText";
 import { requireDecoded } from "../../protocol/input/text";
 import { configError, requireParsed } from "../../runtime/config/settings";
 import { linesOf } from "../../protocol/input/lines";
+import { readUserText } from "../../sdk/store/userFile";
 
 /** The default of `proxy.connections`. The shares below are given for this total. */
 export const DEFAULT_CONNECTIONS = 9_700;
@@ -58,7 +57,8 @@ export interface HaproxySettings {
  * @throws CONFIG_INVALID if a line did not decode outside its comment.
  */
 export function readTemplate(path: string): string {
-  const lines = linesOf(decodeText(readFileSync(path)).trimEnd());
+  const text = requireParsed(`proxy.haproxyConfig: ${path}`, () => readUserText(path, "document"));
+  const lines = linesOf(text.trimEnd());
   for (const [at, line] of lines.entries()) {
     requireParsed(`proxy.haproxyConfig: ${path}, line ${at + 1}`, () => requireDecoded(line.replace(/(^|\s)#.*/, "")));
   }

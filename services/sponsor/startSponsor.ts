@@ -168,6 +168,7 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
     reader,
     store,
     storage,
+    directory,
     blobProver,
     recovery,
     ...(snapshots && { snapshots }),

@@ -11,7 +11,7 @@ import { filesData } from "../files/filesData";
 import { IDENTITY_SCHEMA } from "../identity/records";
 import { indexerData } from "../indexer/indexerData";
 import { JOBS } from "../keeper/apps/jobs";
-import { NOSTR_SCHEMA } from "../nostr/storage/eventStore";
+import { NOSTR_SCHEMA } from "../nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../push/pushStore";
 import { sponsorData } from "../sponsor/sponsorData";
 import { RUNS_SCHEMA } from "../web/daily/runStore";

@@ -7,7 +7,7 @@ import { BOTS_SCHEMA } from "../bots/botTables";
 import { IDENTITY_SCHEMA } from "../identity/records";
 import { APPS } from "../indexer/apps/apps";
 import { indexerSchemas } from "../indexer/indexerSchema";
-import { NOSTR_SCHEMA } from "../nostr/storage/eventStore";
+import { NOSTR_SCHEMA } from "../nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../push/pushStore";
 import { SPONSOR_SCHEMA } from "../sponsor/sponsorTables";
 import { RUNS_SCHEMA } from "../web/daily/runStore";

@@ -57,7 +57,9 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps, first: read
       return [name, { ready: reasons.length === 0, reasons, pid: process.pid, restarts: process.restarts }] as const;
     });
     const services = await Promise.all(reports);
-    const reasons = services.flatMap(([name, each]) => each.reasons.map((reason) => `${name}: ${reason}`));
+    const reasons = services.flatMap(([name, each]) =>
+      each.reasons.map((reason) => (reason.startsWith(`${name}: `) ? reason : `${name}: ${reason}`)),
+    );
     return { ready: reasons.length === 0, reasons, services: Object.fromEntries(services) };
   };
 

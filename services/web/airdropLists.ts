@@ -1,11 +1,12 @@
-import { readFileSync, readdirSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
-import { decodeText } from "../../protocol/input/decodeText";
-import { readAirdropFile, type AirdropFileEntry } from "../../protocol/token/airdropList";
+import type { AirdropTree } from "../../runtime/airdrop/airdropTree";
+import { readTreeFile } from "../../runtime/airdrop/treeFile";
 import { RelayerError } from "../../runtime/errors";
 import { parseRequest } from "../../runtime/http/httpError";
+import { fileProblem } from "../../sdk/store/userFile";
 
 const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "expected an address") });
 
@@ -13,26 +14,20 @@ const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/,
  * Registers `GET /airdrops/:account`, which returns an account's airdrop entries with their Merkle proofs. They are
  * loaded from a folder of tree files. Throws CONFIG_INVALID if the folder is unreadable or a file is invalid.
  */
-export function addAirdropRoute(app: FastifyInstance, folder: string | undefined): void {
-  const listed = new Map<string, (AirdropFileEntry & { readonly root: string })[]>();
-  for (const path of folder === undefined ? [] : filesIn(folder)) {
-    const file = readAirdropFile(decodeText(readFileSync(path)));
-    if (file === undefined) {
-      throw new RelayerError(
-        "CONFIG_INVALID",
-        `airdrops: ${path} is not the Merkle tree file of an airdrop round. Every .json file in this folder must ` +
-          "be one, so replace or remove the file. If it is one, save this file as UTF-8",
-      );
-    }
-    for (const entry of file.entries) {
-      const account = entry.account.toLowerCase();
-      listed.getOrInsert(account, []).push({ ...entry, root: file.root });
-    }
-  }
-  app.get(
-    "/airdrops/:account",
-    async (request) => listed.get(parseRequest(params, request.params).account.toLowerCase()) ?? [],
-  );
+export async function addAirdropRoute(app: FastifyInstance, folder: string | undefined): Promise<void> {
+  const trees: AirdropTree[] = [];
+  for (const path of folder === undefined ? [] : filesIn(folder)) trees.push(await loadTree(path));
+  app.get("/airdrops/:account", async (request) => {
+    const { account } = parseRequest(params, request.params);
+    return trees.flatMap((tree) => tree.claimOf(account) ?? []);
+  });
+}
+
+function loadTree(path: string): Promise<AirdropTree> {
+  return readTreeFile(path).catch((cause: unknown) => {
+    const rule = "Every .json file in this folder must be the tree file of an airdrop round.";
+    throw new RelayerError("CONFIG_INVALID", `airdrops: ${path}: ${fileProblem(cause)} ${rule}`, { cause });
+  });
 }
 
 function filesIn(folder: string): readonly string[] {

@@ -168,7 +168,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
   addChainProxies(app, config, clock, log);
-  addAirdropRoute(app, config.airdrops);
+  await addAirdropRoute(app, config.airdrops);
   await addUpstreams(app, config, clock, log);
   return app;
 }

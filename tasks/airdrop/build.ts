@@ -1,12 +1,13 @@
 import { existsSync, statSync } from "node:fs";
-import { formatEther } from "ethers";
+import { formatEther, getAddress } from "ethers";
 import { task } from "hardhat/config";
 import { counted } from "../../protocol/counted";
-import { decodeText } from "../../protocol/input/decodeText";
 import { cleanText } from "../../protocol/input/text";
-import { airdropFile, writeAirdropFile, type AirdropFile } from "../../protocol/token/airdropList";
+import { AirdropTree, type Keccak256 } from "../../runtime/airdrop/airdropTree";
+import { treeFileText } from "../../runtime/airdrop/treeFile";
+import { createKeccak256 } from "../../sdk/rules/engine/keccak256";
 import { print } from "../../sdk/terminal";
-import { fileAt } from "../parseValues";
+import { chunksAt } from "../inputFile";
 import { TaskError } from "../taskError";
 import { ListError } from "./list/listError";
 import { parseRecipientList, type ListOptions, type RecipientList } from "./list/recipientList";
@@ -23,42 +24,51 @@ interface BuildArgs {
   readonly quiet?: boolean;
 }
 
+/** The round that a tree file describes. */
+export interface BuiltAirdrop {
+  readonly root: string;
+  /** The sum of all amounts in wei, as a decimal string. */
+  readonly total: string;
+  readonly accounts: number;
+}
+
 const PREVIEW_ROWS = 5;
 
 withJsonFlag(
   task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV file. The output is deterministic"),
-  ({ root, total, entries }: AirdropFile) => ({ root, total, accounts: entries.length }),
 )
   .addParam("csv", "Path of the CSV file, with an address and an amount on each line")
   .addOptionalParam("accountColumn", "Heading or number of the column of recipients, if several have addresses")
   .addOptionalParam("amountColumn", "Heading or number of the column of amounts, if several have numbers")
   .addOptionalParam("decimalMark", `"point" or "comma". Without it, amounts such as 25.000 and 1,000 are refused`)
   .addOptionalParam("unit", `Unit of the amounts: "cos" or "wei"`, "cos")
-  .addParam("out", "Path of the JSON file to write, which contains the root, the total and the proofs")
+  .addParam("out", "Path of the JSON file to write, which contains the root, the total and the entries")
   .addFlag("quiet", "Print only errors")
-  .setAction(async (args: BuildArgs): Promise<AirdropFile> => {
+  .setAction(async (args: BuildArgs): Promise<BuiltAirdrop> => {
     const say = args.quiet === true ? (): void => undefined : print;
-    const list = await readList(args);
+    const hash = await createKeccak256();
+    const list = readList(args, hash);
     if (isSameFile(args.csv, args.out)) {
       throw new TaskError(`--out ${args.out} is the list itself. Choose another file.`);
     }
     say(previewOf(list));
-    const file = airdropFile(list.entries);
-    try {
-      await writeTaskFile(args.out, writeAirdropFile(file));
-    } catch (cause) {
-      throw new TaskError(`--out ${args.out}: the file cannot be written. Check its folder and permissions.`, cause);
-    }
-    say(`${counted(file.entries.length, "account")}, ${formatEther(file.total)} COS in total`);
-    say(`root ${file.root}`);
+    const { entries } = list;
+    const tree = new AirdropTree(entries, hash);
+    await writeTaskFile(args.out, treeFileText(tree)).catch((cause: NodeJS.ErrnoException) => {
+      if (cause.syscall === undefined) throw cause;
+      const remedy = cause.code === "ENOSPC" ? "Its disk is full." : "Check its folder and permissions.";
+      throw new TaskError(`--out ${args.out}: the file cannot be written. ${remedy}`, cause);
+    });
+    say(`${counted(entries.length, "account")}, ${formatEther(entries.total)} COS in total`);
+    say(`root ${tree.root}`);
     say(`Tree written to ${args.out}. Publish it together with the list, then open the round with airdrop:open.`);
-    return file;
+    return { root: tree.root, total: `${entries.total}`, accounts: entries.length };
   });
 
-async function readList({ csv, unit, decimalMark, accountColumn, amountColumn }: BuildArgs): Promise<RecipientList> {
+function readList({ csv, unit, decimalMark, accountColumn, amountColumn }: BuildArgs, hash: Keccak256): RecipientList {
   const options = { unit: unitOf(unit), decimalMark: decimalMarkOf(decimalMark), accountColumn, amountColumn };
   try {
-    return parseRecipientList(decodeText(await fileAt("csv", csv)), options);
+    return parseRecipientList(chunksAt("csv", csv, "data"), options, hash);
   } catch (error) {
     if (!(error instanceof ListError)) throw error;
     throw new TaskError(`--csv ${csv}: the list cannot be used, so no tree was built.\n${error.message}`, error);
@@ -88,10 +98,11 @@ function decimalMarkOf(text: string | undefined): ListOptions["decimalMark"] {
 }
 
 /** Shows how the list was read, so that the user can compare it with the file. */
-function previewOf({ entries, accountColumn, amountColumn, token }: RecipientList): string {
-  const rows = entries
-    .slice(0, PREVIEW_ROWS)
-    .map(({ line, account, amount }) => `  line ${line}: ${account} gets ${formatEther(amount)} COS`);
+function previewOf({ entries, lines, accountColumn, amountColumn, token }: RecipientList): string {
+  const rows = lines.slice(0, PREVIEW_ROWS).map((line, index) => {
+    const { account, amount } = entries.at(index);
+    return `  line ${line}: ${getAddress(account)} gets ${formatEther(amount)} COS`;
+  });
   return [
     `The recipients are in column ${accountColumn}, and the amounts are in column ${amountColumn}.`,
     ...rows,

@@ -39,7 +39,8 @@ withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop 
     const sender = (await session.signer()).address;
     const account = args.account === undefined ? sender : await session.account("account", args.account);
     const round = parseId("round", args.round);
-    const { root, entries } = await loadTree(args.tree);
+    const tree = await loadTree(args.tree);
+    const { root } = tree;
     const { cos, airdrop } = await openCOS(session);
 
     const count = await airdrop.roundCount();
@@ -55,7 +56,7 @@ withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop 
           "tree that was published for this round.",
       );
     }
-    const entry = entries.find((each) => each.account === account);
+    const entry = tree.claimOf(account);
     if (entry === undefined) {
       throw new TaskError(`${account} is not on the list of round ${round}, so it has nothing to claim.`);
     }

@@ -49,7 +49,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     if (end <= (await session.time())) {
       throw new TaskError(`--end ${args.end}: this time is in the past. Choose a future time.`);
     }
-    const { root, total, entries } = await loadTree(args.tree);
+    const { root, entries } = await loadTree(args.tree);
+    const { total } = entries;
     const token = await openCOS(session);
     const { cos, airdrop, airdropVault } = token;
     const context = { session, args, deploymentFile: await loadDeployed(session) };
@@ -64,12 +65,12 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     if (done !== undefined) return { approval: undefined, opening: done };
 
     if (args.cancel !== true) await requireNearRoundEnd(session, end);
-    const accounts = entries.map(({ account }) => account);
-    if (args.cancel !== true) await requireListed(session, "tree", accounts);
-    await followedBy([what], () => requireFunds(context, token, BigInt(total)));
+    const isListed = (account: string): boolean => entries.indexOf(account) !== undefined;
+    if (args.cancel !== true) await requireListed(session, "tree", isListed);
+    await followedBy([what], () => requireFunds(context, token, total));
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;
-    if ((await cos.allowance(airdropVault, airdrop)) < BigInt(total)) {
+    if ((await cos.allowance(airdropVault, airdrop)) < total) {
       // Force a new approval, because an earlier round may have used an identical one for the same total.
       const anew = { ...context, args: { ...args, again: true } };
       approval = await followedBy([what], async () =>

@@ -4,13 +4,13 @@ import { parseEnv } from "node:util";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { EnvironmentReader, type Environment } from "../../deploy/parameters/environment";
 import { parseId } from "../../protocol/input/amount";
-import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { variableValue } from "../../protocol/input/variable";
 import { PRODUCT_FOLDER } from "../../runtime/installation";
 import { parseGasPrice } from "../../sdk/chain/gasPrice";
 import { oneLine } from "../../sdk/printable";
+import { readUserText } from "../../sdk/store/userFile";
 import { printError } from "../../sdk/terminal";
 import { assignedValue } from "./assignedValue";
 import { assignmentsIn, type Assignment, type RejectLine } from "./assignments";
@@ -42,8 +42,9 @@ function productVariables(): readonly string[] {
 
 function textOf(file: string): string | undefined {
   try {
-    return decodeText(readFileSync(file));
+    return readUserText(file, "secret");
   } catch (cause) {
+    if (cause instanceof InputError) throw new DeploymentError(`${file}: ${cause.message}`, { cause });
     const { code } = cause as NodeJS.ErrnoException;
     // Python's virtual environments are often folders of this name.
     if (code === "ENOENT" || code === "EISDIR") return undefined;

@@ -26,7 +26,7 @@ export async function openMarket(session: Session): Promise<Market> {
 
 /** Loads an order file. Throws if the order is for a different marketplace. */
 export async function loadOrder(path: string, { market: { venue } }: Market): Promise<SignedOrder> {
-  const signed = readOrderFile(await textAt("order", path));
+  const signed = readOrderFile(textAt("order", path));
   if (signed === undefined) {
     throw new TaskError(
       `Cannot use --order ${path} because it is not an order file created by market:list, or it was changed since.`,

@@ -1,6 +1,6 @@
-import { ZeroAddress, dataSlice, getAddress, zeroPadValue } from "ethers";
+import { ZeroAddress, dataSlice, getAddress } from "ethers";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { RECENT_SECONDS, firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
+import { RECENT_SECONDS, firstBlockOf } from "../../deploy/logHistory";
 import { formatterOf } from "../currency";
 import { missingLogs, type Session } from "../session";
 import type { Call } from "../transactions/submit";
@@ -38,27 +38,30 @@ export async function findHoldings(
   for (const { event, args } of (deploymentFile.adminTxs ?? []).flatMap(({ events }) => events)) {
     if (event === "TokenAllowed") tokens.add(String(args.token));
   }
-  const history = logHistoryOf(session.provider);
+  const { history } = session;
   const first = firstBlockOf(deploymentFile, "RevenueSplitter");
   const from = all ? first : await history.blockBefore(RECENT_SECONDS, first);
   const deferred = channels.interface.getEvent("PayoutDeferred");
   const itemsOwed = vault.interface.getEvent("ItemsOwed");
-  const address = [await channels.getAddress(), await vault.getAddress()];
-  const topics = [[deferred.topicHash, itemsOwed.topicHash], zeroPadValue(account, 32)];
-  const owed = await history.search({ address, topics }, { from });
-  const allowed = await history.search(
-    { address: await splitter.getAddress(), topics: [splitter.interface.getEvent("TokenAllowed").topicHash] },
-    { from: owed.from, to: owed.to },
+  const allowed = splitter.interface.getEvent("TokenAllowed");
+  // The account is not in the filter, so that one scan finds all three events, and serves every account.
+  const address = [await channels.getAddress(), await vault.getAddress(), await splitter.getAddress()];
+  const topics = [[deferred.topicHash, itemsOwed.topicHash, allowed.topicHash]];
+  const search = await session.waitFor(
+    "the search for payouts in the logs",
+    history.scan({ address, topics }, { from }),
   );
-  const tokenIn = (topic = ""): string => getAddress(dataSlice(topic, 12));
-  for (const { topics } of allowed.logs) tokens.add(tokenIn(topics[1]));
-  for (const { topics } of owed.logs) {
-    if (topics[0] === deferred.topicHash) tokens.add(tokenIn(topics[2]));
-    else items.add(BigInt(topics[2] as string));
+  const addressIn = (topic: string): string => getAddress(dataSlice(topic, 12));
+  for (const {
+    topics: [event, subject = "", asset = ""],
+  } of search.logs) {
+    if (event === allowed.topicHash) tokens.add(addressIn(subject));
+    else if (addressIn(subject) !== getAddress(account)) continue;
+    else if (event === deferred.topicHash) tokens.add(addressIn(asset));
+    else items.add(BigInt(asset));
   }
-  const failed = [allowed, owed].find(({ failure }) => failure !== undefined);
   const note = "Older payouts of items and uncommon tokens are not listed";
-  if (failed !== undefined) session.say(`${note}, because ${missingLogs(session, failed)}, or pass --token.`);
+  if (search.failure !== undefined) session.say(`${note}, because ${missingLogs(session, search)}, or pass --token.`);
   else if (from > first) session.say(`${note}, because only the last 30 days were searched. Add --all to find them.`);
   return { tokens: [...tokens], items: [...items] };
 }

@@ -1,5 +1,8 @@
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { logHistoryOf } from "../../deploy/logHistory";
+import { QSC } from "../../protocol/abi/qsc";
+import type { LogSearch } from "../../runtime/chain/logs/logHistory";
+import type { ChainLog } from "../../runtime/ports";
+import { roleIdOf } from "./tokenRole";
 import { parseInteroperableAddress } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { formatTime } from "../explain";
@@ -29,20 +32,31 @@ export interface TokenLinks {
   readonly areLinksComplete: boolean;
 }
 
-/** Finds all events of one kind of a token or lockbox. `subject` tells a waiting user what is being searched for. */
+const BRIDGE_EVENTS = ["Frozen", "LinkRegistered", "RoleGranted"] as const;
+
+const topicOf = (event: (typeof BRIDGE_EVENTS)[number]): string => QSC.getEvent(event).topicHash;
+
+/**
+ * Finds all events of one kind of a token or lockbox. `subject` tells a waiting user what is being searched for.
+ * All kinds share one scan, so that the cache serves the later searches.
+ */
 export async function searchBridgeLogs(
   session: Session,
   bridge: Bridge,
-  event: "Frozen" | "LinkRegistered" | "RoleGranted",
+  event: (typeof BRIDGE_EVENTS)[number],
   subject: string,
-) {
+): Promise<LogSearch> {
   const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;
   const first = gateway !== undefined && gateway.address === (await bridge.GATEWAY()) ? gateway.block : 0;
-  const search = logHistoryOf(session.provider).search(
-    { address: await bridge.getAddress(), topics: [bridge.interface.getEvent(event).topicHash] },
-    { from: BigInt(first) },
-  );
-  return session.waitFor(`the search for ${subject} in the logs`, search);
+  const withEvent = (logs: readonly ChainLog[], wanted: typeof event): readonly ChainLog[] =>
+    logs.filter(({ topics }) => topics[0] === topicOf(wanted));
+  // The constructor grants the admin role. If that log is missing, others may be missing too.
+  const isComplete = (logs: readonly ChainLog[]): boolean =>
+    withEvent(logs, "RoleGranted").some(({ topics }) => topics[1] === roleIdOf("admin"));
+  const filter = { address: await bridge.getAddress(), topics: [BRIDGE_EVENTS.map(topicOf)] };
+  const scan = session.history.scan(filter, { from: BigInt(first), isComplete });
+  const search = await session.waitFor(`the search for ${subject} in the logs`, scan);
+  return { ...search, logs: withEvent(search.logs, event) };
 }
 
 /**

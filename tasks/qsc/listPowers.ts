@@ -70,7 +70,7 @@ async function listManagers(
     if (!constant) selectors.push(selector);
   });
   const assigned = await Promise.all(selectors.map((selector) => manager.getTargetFunctionRole(bridge, selector)));
-  const search = grantsOf(deploymentFile, session.provider);
+  const search = grantsOf(deploymentFile, session.history);
   const { grants, isComplete } = await session.waitFor("the search for the AccessManager's members", search);
   if (!isComplete) acceptWithoutLogs(session, args, "older members of the AccessManager");
   const candidates = new Set([...grants.map(([, account]) => account), ...knownAccounts(session, deploymentFile)]);

@@ -1,6 +1,6 @@
 import { toBeHex, type TransactionReceipt } from "ethers";
 import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
-import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
+import { firstBlockOf } from "../../deploy/logHistory";
 import type { AdminTx, DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "../taskError";
 import { loadDeploymentFile } from "../openDeployment";
@@ -46,16 +46,17 @@ export async function importAdminTxByHash(session: Session, hash: string): Promi
  * The search stops at the call's newest event. Throws if the RPC endpoint does not serve the logs that far back.
  */
 export async function findExecution(
-  { provider, network, waitFor }: Session,
+  { history, network, waitFor }: Session,
   deploymentFile: DeploymentFile,
   manager: Manager,
   { operation, nonce }: { readonly operation: string; readonly nonce: bigint },
 ): Promise<string | undefined> {
   const events = ["OperationExecuted", "OperationCanceled", "OperationScheduled"] as const;
   const topics = events.map((event) => manager.interface.getEvent(event).topicHash);
-  const search = logHistoryOf(provider).search(
+  const hasLog = ({ length }: readonly unknown[]): boolean => length > 0;
+  const search = history.scan(
     { address: await manager.getAddress(), topics: [topics, operation, toBeHex(nonce, 32)] },
-    { from: firstBlockOf(deploymentFile, "AccessManager"), until: (page) => page.length > 0 },
+    { from: firstBlockOf(deploymentFile, "AccessManager"), until: hasLog, isComplete: hasLog, needsNoOlder: true },
   );
   const { logs } = await waitFor("the search for the scheduled call in the logs", search);
   const last = logs.at(-1);

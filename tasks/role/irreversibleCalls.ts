@@ -110,7 +110,7 @@ async function requireOtherAdmin(session: Session, role: bigint, account: string
   const { accessManager: manager, deploymentFile } = await openDeployment(session);
   const { grants } = await session.waitFor(
     "the search for admins in the logs",
-    grantsOf(deploymentFile, session.provider),
+    grantsOf(deploymentFile, session.history),
   );
   for (const other of new Set([...knownAccounts(session, deploymentFile), ...grants.map(([, member]) => member)])) {
     if (other !== account && (await manager.hasRole(ADMIN_ROLE, other)).isMember) return;

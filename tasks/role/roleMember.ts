@@ -60,9 +60,11 @@ export async function findRoleMember(
   const known = await among(knownAccounts(session, deploymentFile, sender));
   if (known !== undefined) return known;
   let found: RoleMember | undefined;
-  const search = grantsOf(deploymentFile, session.provider, async (grants) => {
-    found = await among(grants.filter(([id]) => id === role).map(([, account]) => account));
-    return found !== undefined;
+  const search = grantsOf(deploymentFile, session.history, {
+    until: async (grants) => {
+      found = await among(grants.filter(([id]) => id === role).map(([, account]) => account));
+      return found !== undefined;
+    },
   });
   const { isComplete } = await session.waitFor("the search for the role's members in the logs", search);
   if (found !== undefined) return found;

@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { id as hashOf, type Provider } from "ethers";
 import * as z from "zod";
 import { SAFE } from "../../protocol/abi/safe";
@@ -6,8 +6,8 @@ import { parseAddress } from "../../protocol/input/address";
 import { decodeText } from "../../protocol/input/decodeText";
 import { DocumentError, parseDocument } from "../../protocol/input/document";
 import { fromText } from "../../protocol/input/fromText";
-import { unlessMissing } from "../../runtime/files/unlessMissing";
 import { ContractClient } from "../../sdk/chain/contractClient";
+import { fileAt } from "../inputFile";
 import { TaskError } from "../taskError";
 import type { Call } from "../transactions/submit";
 import { writeTaskFile } from "../fileChanges";
@@ -46,7 +46,7 @@ export async function addToBatch(
   what: string,
   { to, data, value = 0n }: Call,
 ): Promise<SafeBatch> {
-  const present = await load(path);
+  const present = load(path);
   if (present !== undefined && (present.chainId !== `${chainId}` || present.meta.createdFromSafeAddress !== safe)) {
     throw new TaskError(
       `The --safe file ${path} is for ${present.meta.createdFromSafeAddress} on chain ${present.chainId}, but this ` +
@@ -111,13 +111,11 @@ const storedBatch = z.looseObject({
   transactions: z.array(z.looseObject({ to: fromText(parseAddress), value: z.string(), data: z.string() })),
 });
 
-async function load(path: string): Promise<z.output<typeof storedBatch> | undefined> {
-  const bytes = await unlessMissing(readFile(path)).catch((error: unknown) => {
-    throw new TaskError(`The --safe file ${path} cannot be read. Check its path and permissions.`, error);
-  });
-  if (bytes === undefined) return undefined;
+function load(path: string): z.output<typeof storedBatch> | undefined {
+  if (!existsSync(path)) return undefined;
+  const text = decodeText(fileAt("safe", path, "document"));
   try {
-    return parseDocument(decodeText(bytes), storedBatch, "json");
+    return parseDocument(text, storedBatch, "json");
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;
     throw new TaskError(

@@ -1,12 +1,11 @@
-import { readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { isAddress, isHexString } from "ethers";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
-import { decodeText } from "../../protocol/input/decodeText";
 import { requireDecoded } from "../../protocol/input/text";
 import { describeError } from "../../runtime/errors";
-import { unlessMissing } from "../../runtime/files/unlessMissing";
 import { requireKnownJson } from "../../runtime/version";
 import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
+import { readUserText } from "../../sdk/store/userFile";
 import type { Session } from "../session";
 import { changeFiles } from "../fileChanges";
 
@@ -37,10 +36,9 @@ const isCall = ({ caller, target, data }: ScheduledCall): boolean =>
   isAddress(caller) && isAddress(target) && isHexString(data, true);
 
 /** Returns undefined if there is no file. Throws if there is one that cannot be read. */
-async function readSchedule(path: string): Promise<StoredSchedule | undefined> {
-  const bytes = await unlessMissing(readFile(path));
-  if (bytes === undefined) return undefined;
-  const text = requireDecoded(decodeText(bytes));
+function readSchedule(path: string): StoredSchedule | undefined {
+  if (!existsSync(path)) return undefined;
+  const text = requireDecoded(readUserText(path, "document"));
   requireKnownJson("The file", text);
   const { manager, from, to, calls } = JSON.parse(text) as StoredSchedule;
   if (!calls.every(isCall)) throw new Error("it contains an invalid call");
@@ -48,9 +46,9 @@ async function readSchedule(path: string): Promise<StoredSchedule | undefined> {
 }
 
 /** Loads the schedule that is stored next to the deployment file. Returns undefined if there is no usable one. */
-export async function loadSchedule(session: Session, deploymentFile: DeploymentFile): Promise<Schedule | undefined> {
+export function loadSchedule(session: Session, deploymentFile: DeploymentFile): Schedule | undefined {
   try {
-    const stored = await readSchedule(pathOf(session));
+    const stored = readSchedule(pathOf(session));
     return stored?.manager === managerOf(deploymentFile) ? stored : undefined;
   } catch (error) {
     session.say(
@@ -67,7 +65,7 @@ export async function saveSchedule(session: Session, deploymentFile: DeploymentF
   const text = JSON.stringify({ manager: managerOf(deploymentFile), from: `${from}`, to: `${to}`, calls });
   try {
     // An unreadable file is not replaced, because it may list calls whose logs the RPC provider has pruned.
-    await readSchedule(path);
+    readSchedule(path);
     await changeFiles(`update ${path}`, () =>
       replaceFile(nodeFileSystem, path, text, { temporary: `${session.deploymentPath}.${process.pid}.scheduled` }),
     );

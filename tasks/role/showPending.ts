@@ -1,5 +1,5 @@
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
+import { firstBlockOf } from "../../deploy/logHistory";
 import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
 import { scheduleOf } from "../../runtime/chain/scheduleOf";
 import { taskCommand } from "../../runtime/hints";
@@ -51,7 +51,7 @@ export async function showPending(
   all: boolean,
 ): Promise<PendingCalls> {
   const { accessManager: manager, deploymentFile } = deployment;
-  const history = logHistoryOf(session.provider);
+  const { history } = session;
   const first = firstBlockOf(deploymentFile, "AccessManager");
   const functions = await restrictedFunctions(deploymentFile, session.artifacts);
   const to = await history.head();
@@ -59,7 +59,7 @@ export async function showPending(
     (await longestDelay(session, deployment)) + (await manager.expiration()),
     first,
   );
-  const saved = await loadSchedule(session, deploymentFile);
+  const saved = loadSchedule(session, deploymentFile);
   const resumeAt = saved === undefined ? window : max(first, saved.to - REORG_BLOCKS);
   const seen = new Set<string>();
   const calls = [] as ScheduledCall[];
@@ -81,6 +81,7 @@ export async function showPending(
   };
   const topics = [COUNCIL_ACCESS_MANAGER.getEvent("OperationScheduled").topicHash];
   const from = all ? first : min(window, resumeAt);
+  // No cache is used, so that a call that an endpoint has left out once is found by the next run.
   const search = await history.search({ address: await manager.getAddress(), topics }, { from, to, until });
   for (const call of saved?.calls ?? []) await show(call);
 

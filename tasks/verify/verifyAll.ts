@@ -16,7 +16,7 @@ withPublishParams(
   const { provider, say } = session;
   return publish(session, args, async () => {
     const { deploymentFile, qscFactory } = await openDeployment(session);
-    const search = tokenCreations(qscFactory, deploymentFile, provider);
+    const search = tokenCreations(qscFactory, deploymentFile, provider, session.history);
     const { created, missing } = await session.waitFor("the search for tokens in the logs", search);
     if (missing > 0) {
       say(

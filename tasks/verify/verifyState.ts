@@ -9,6 +9,10 @@ import { loadDeployed } from "../openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "../taskParams";
 import { compilationsOf } from "../artifacts";
 
+interface VerifyArgs extends LogArgs {
+  readonly cached?: boolean;
+}
+
 const MARKS = { same: "ok", different: "DIFFERS", unknown: "unknown" } as const;
 
 withLogParam(
@@ -18,15 +22,17 @@ withLogParam(
   ),
 )
   .addFlag("noCompile", "Skip compilation and use the existing artifacts")
-  .setAction(async (args: LogArgs, hre): Promise<readonly Finding[]> => {
+  .addFlag("cached", "Request only the logs that are newer than the last complete scan of the same RPC endpoint")
+  .setAction(async (args: VerifyArgs, hre): Promise<readonly Finding[]> => {
     const session = await openBuildSession(hre, args);
     const deploymentFile = await loadDeployed(session);
     const parameters = await networkParameters(session);
-    const { provider, artifacts } = session;
+    const { provider, history, artifacts } = session;
     const compilations = compilationsOf(hre);
     const commit = await checkedOut();
+    const sources = { provider, history, isCached: args.cached === true, artifacts, compilations };
     const reading = withExplainedErrors(session, () =>
-      verifyState({ provider, artifacts, compilations, parameters, deploymentFile, ...(commit && { commit }) }),
+      verifyState({ ...sources, parameters, deploymentFile, ...(commit && { commit }) }),
     );
     const findings = await session.waitFor("the contracts' state and history from the chain", reading);
 

@@ -12,10 +12,14 @@ async function filesWith(pattern: RegExp): Promise<readonly string[]> {
 
 describe("Production code: shared implementations", () => {
   it("reads event logs only through runtime/chain/logs, except in blockBody.ts", async () => {
-    const readers = await filesWith(/\.(getLogs|queryFilter|logsBackwards)\(|\(\s*"eth_(getLogs|newFilter)",/);
+    const readers = await filesWith(/\.(getLogs|queryFilter)\(|\(\s*"eth_(getLogs|newFilter)",/);
     // This one asks for one contract in one block, and its caller reads the whole block if that fails.
     const exception = "runtime/chain/blocks/blockBody.ts";
     expect(readers.filter((path) => !path.startsWith("runtime/chain/logs/"))).to.deep.equal([exception]);
+  });
+
+  it("decodes no file that it has read without a limit", async () => {
+    expect(await filesWith(/decodeText\((await )?readFile(Sync)?\(/)).to.deep.equal([]);
   });
 
   it("matches transaction pool error messages only in protocol/broadcastError.ts", async () => {

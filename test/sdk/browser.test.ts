@@ -22,6 +22,8 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "store/fileStore.ts",
   "store/fileSystem.ts",
   "store/folderLock.ts",
+  "store/userFile.ts",
+  "store/userFolder.ts",
   "store/gitIgnore.ts",
   "store/journalFormat.ts",
   "store/tornWrite.ts",

@@ -9,7 +9,7 @@ import { DAY } from "../../deploy/parameters/time";
 import { COS_SUPPLY } from "../../deploy/parameters/token";
 import { PARAMETERS_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
 import { verifyTokenPlan } from "../../deploy/verify/verifyTokenPlan";
-import { airdropFile, writeAirdropFile } from "../../protocol/token/airdropList";
+import { airdropTree, treeFileOf } from "../support/airdropModel";
 import { executeDelayed, fundedAccount, giveCos, loadMainnet, type Call } from "../support/scenes/mainnet";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { differences, errorMessageOf, run } from "../tasks/support";
@@ -47,7 +47,7 @@ const TAKEOVERS: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
 };
 
 /** Returns a list with a single entry, whose Merkle proof is empty. */
-const listFor = (account: string, amount: bigint) => airdropFile([{ account, amount }]);
+const listFor = (account: string, amount: bigint) => airdropTree([{ account, amount }]);
 
 /** Returns the COS that is still in a vesting wallet, a reward stream or the release schedule. */
 async function lockedCos({ cos, vesting, reserves, releaseSchedule, nodeStaking, cosStaking }: Scene): Promise<bigint> {
@@ -214,7 +214,7 @@ describe("COS token distribution with mainnet parameters", () => {
       const tree = join(folder, `${round}.json`);
       const end = start + BigInt(day + 60) * DAY;
       const open = async (amount: bigint, args: object = {}) => {
-        await writeFile(tree, writeAirdropFile(listFor(player.address, amount)));
+        await writeFile(tree, treeFileOf([{ account: player.address, amount }]));
         return run(mainnet.file, "airdrop:open", { tree, start: `${start}`, end: `${end}`, ...args });
       };
       const amount = million(count);

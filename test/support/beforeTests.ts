@@ -41,10 +41,11 @@ function restrictAnvil(this: Context): void {
 
 let recordsFolder: string | undefined;
 
-/** Keeps the records of a test's unfinished commands away from the user's, and from those of other tests. */
+/** Keeps the records of a test's unfinished commands and its cached scans away from the user's, and from those of other tests. */
 function isolateRecords(): void {
   recordsFolder ??= temporaryFolder("state-");
   process.env.XDG_STATE_HOME = join(recordsFolder, randomUUID());
+  process.env.XDG_CACHE_HOME = join(recordsFolder, randomUUID());
 }
 
 export const mochaHooks: RootHookObject = {

@@ -7,7 +7,7 @@ import { parseEther } from "ethers";
 import type { TokenContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { deploy, type Deployment } from "../../deploy/deployment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import type { AirdropFile } from "../../protocol/token/airdropList";
+import type { BuiltAirdrop } from "../../tasks/airdrop/build";
 import type { OpenResult } from "../../tasks/airdrop/open";
 import { loadTree } from "../../tasks/airdrop/treeFile";
 import { coreParameters, deployHome, optionsFor, parts } from "../support/scenes/deployment";
@@ -71,10 +71,10 @@ function open({ files, start, end }: AirdropFixture, change: object): Promise<Op
 async function build(
   text: string | Uint8Array,
   unit = "cos",
-): Promise<{ readonly file: AirdropFile; readonly bytes: string }> {
+): Promise<{ readonly file: BuiltAirdrop; readonly bytes: string }> {
   const files = await folder();
   await writeFile(files.csv, text);
-  const file = await run<AirdropFile>(files, "airdrop:build", { csv: files.csv, out: files.tree, unit });
+  const file = await run<BuiltAirdrop>(files, "airdrop:build", { csv: files.csv, out: files.tree, unit });
   return { file, bytes: await readFile(files.tree, "utf8") };
 }
 
@@ -86,10 +86,6 @@ describe("airdrop tasks", () => {
     it("writes an identical Merkle tree file regardless of the CSV's header row, line endings and letter case", async () => {
       const { file, bytes } = await build(`account,amount\n${ALICE},12.5\n${BOB},0.000000000000000001\n`);
       expect(file.total).to.equal("12500000000000000001");
-      expect(file.entries.map(({ account, amount }) => [account, amount])).to.deep.equal([
-        [ALICE, "12500000000000000000"],
-        [BOB, "1"],
-      ]);
       expect(file.root).to.equal("0xaeeb8a60665f664ec2eef8e4b28b395630df51c8d0ed665b9041d493c7a19a22");
       for (const same of [
         `${ALICE},12.5\n${BOB},0.000000000000000001`,
@@ -97,7 +93,15 @@ describe("airdrop tasks", () => {
       ]) {
         expect((await build(same)).bytes).to.equal(bytes);
       }
-      expect(JSON.parse(bytes)).to.deep.equal(file);
+      expect(JSON.parse(bytes)).to.deep.equal({
+        format: "cos-airdrop-2",
+        root: file.root,
+        total: file.total,
+        entries: [
+          [ALICE.toLowerCase(), "12500000000000000000"],
+          [BOB.toLowerCase(), "1"],
+        ],
+      });
     });
 
     it("accepts CSV files in the formats that spreadsheets and block explorers export", async () => {
@@ -134,7 +138,7 @@ describe("airdrop tasks", () => {
       const { csv, tree } = await folder();
       await writeFile(csv, `Wallet;Referrer;COS;USD\n${ALICE};${BOB};25.000;12,5\n`);
       const args = { csv, out: tree, accountColumn: "wallet", amountColumn: "3", decimalMark: "Comma" };
-      const { lines } = await recordingSay(() => hre.run("airdrop:build", args) as Promise<AirdropFile>);
+      const { lines } = await recordingSay(() => hre.run("airdrop:build", args) as Promise<BuiltAirdrop>);
       expect(lines[0]).to.contain('1 ("Wallet")').and.contain('3 ("COS")').and.contain(`${ALICE} gets 25000.0 COS`);
       const refused = await errorMessageOf(hre.run("airdrop:build", { ...args, decimalMark: "dash" }));
       expect(refused).to.contain("--decimal-mark dash");
@@ -144,16 +148,14 @@ describe("airdrop tasks", () => {
       const list = `account,amount\n${ALICE},5\n`;
       const { file, bytes } = await build(list);
       const { tree } = await folder();
-      const reordered = JSON.stringify(Object.fromEntries(Object.entries(file).reverse()));
+      const reordered = JSON.stringify(Object.fromEntries(Object.entries(JSON.parse(bytes) as object).reverse()));
       for (const saved of Object.values(savedForms(list))) expect((await build(saved)).bytes).to.equal(bytes);
       for (const saved of [reordered, ...Object.values(savedForms(bytes))]) {
         await writeFile(tree, saved);
-        expect(await loadTree(tree)).to.deep.equal(file);
+        expect((await loadTree(tree)).root).to.equal(file.root);
       }
       await writeFile(tree, Buffer.from(bytes, "utf16le"));
-      expect(await errorMessageOf(loadTree(tree)))
-        .to.contain("line 1: ")
-        .and.contain("UTF-8");
+      expect(await errorMessageOf(loadTree(tree))).to.contain("UTF-8");
     });
 
     it("reports every invalid CSV line, and writes no output file", async () => {
@@ -240,7 +242,7 @@ describe("airdrop tasks", () => {
       const late = { from: "1", end: new Date(Number(end) * 1_000).toISOString() };
       expect(await errorMessageOf(open(fixture, late))).to.contain("3650 days");
 
-      const { root, total } = JSON.parse(await readFile(fixture.files.tree, "utf8")) as AirdropFile;
+      const { root, total } = JSON.parse(await readFile(fixture.files.tree, "utf8")) as BuiltAirdrop;
       const data = airdrop.interface.encodeFunctionData("openRound", [root, total, fixture.start, end]);
       const approval = airdropVault.interface.encodeFunctionData("approve", [cos.target, airdrop.target, total]);
       const manager = fixture.deployment.accessManager.connect(multisig);

@@ -7,10 +7,10 @@ import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import hre, { ethers } from "hardhat";
 import { GUEST_MARK } from "../../protocol/layer2/guest";
-import { airdropFile, writeAirdropFile } from "../../protocol/token/airdropList";
 import { PAYING_FUNCTIONS } from "../../tasks/role/callReceiver";
 import { restrictedFunctions } from "../../tasks/role/functions";
 import { TaskError } from "../../tasks/taskError";
+import { treeFileOf } from "../support/airdropModel";
 import { errorOf } from "../support/expectError";
 import { namedWallet } from "../support/namedWallet";
 import { parts, testArtifacts } from "../support/scenes/deployment";
@@ -67,7 +67,7 @@ const ROUND = { start: "1000000000", end: `${Math.floor(Date.now() / 1_000) + 36
 const CHECKED: Readonly<Record<string, (to: string) => object>> = {
   "airdrop:open.tree": (account) => ({
     ...ROUND,
-    tree: fileWith(writeAirdropFile(airdropFile([{ account, amount: 1n }]))),
+    tree: fileWith(treeFileOf([{ account, amount: 1n }])),
   }),
   "asset:define.royaltyTo": (royaltyTo) => ({ game: "1", kind: "item", cap: "1", royalty: "5", uri: "a", royaltyTo }),
   "asset:mint.to": (to) => ({ item: "1", to }),

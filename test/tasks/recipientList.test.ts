@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { formatEther } from "ethers";
+import { formatEther, getAddress, getBytes, keccak256, toBeHex } from "ethers";
 import * as fc from "fast-check";
 import { decodeText } from "../../protocol/input/decodeText";
 import { ListError, type BadLine } from "../../tasks/airdrop/list/listError";
@@ -13,11 +13,18 @@ const HOLDERS = '"HolderAddress","Balance","PendingBalanceUpdate"';
 
 type Options = Partial<ListOptions>;
 
+/** Splits a text into small chunks, so that their ends fall into characters and line breaks. */
+function chunksOf(text: string): readonly Uint8Array[] {
+  const bytes = Buffer.from(text);
+  const size = bytes.length > 10_000 ? 4_001 : 7;
+  return Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) => bytes.subarray(at * size, (at + 1) * size));
+}
+
 const read = (text: string, options: Options = {}): RecipientList =>
-  parseRecipientList(text, { unit: "cos", ...options });
+  parseRecipientList(chunksOf(text), { unit: "cos", ...options }, (bytes) => getBytes(keccak256(bytes)));
 
 const paid = (text: string, options?: Options): readonly string[] =>
-  read(text, options).entries.map(({ account, amount }) => `${account} ${formatEther(amount)}`);
+  Array.from(read(text, options).entries, ({ account, amount }) => `${getAddress(account)} ${formatEther(amount)}`);
 
 function problemsOf(text: string, options?: Options): readonly BadLine[] {
   try {
@@ -44,6 +51,37 @@ function itRefuses(cases: readonly Refusal[]): void {
 
 describe("parseRecipientList", () => {
   const EXPECTED = [`${A} 1200.0`, `${B} 3.25`];
+
+  describe("a long list", () => {
+    const ROWS = 2_500;
+    const accountOf = (at: number): string => toBeHex(at + 1, 20);
+    const listOf = (headings: string, row: (at: number) => string): string =>
+      [headings, ...Array.from({ length: ROWS }, (_, at) => `${accountOf(at)},${row(at)}`)].join("\r\n");
+
+    it("keeps count of the lines if quoted notes run over several", () => {
+      const { entries, lines } = read(listOf("to,amount,note", (at) => `${at + 1},"one\ntwo\n\nfour"`));
+      expect([entries.length, lines.at(-1)]).to.deep.equal([ROWS, 4 * ROWS - 2]);
+      expect(entries.at(ROWS - 1)).to.deep.equal({ account: accountOf(ROWS - 1), amount: BigInt(ROWS) * 10n ** 18n });
+    });
+
+    const inLastRow = (last: string) => listOf("to,amount,note", (at) => (at === ROWS - 1 ? last : "1.5,"));
+    itRefuses([
+      ["a second column of numbers that only the last row shows", inLastRow("1.5,7"), 1, "--amount-column"],
+      ["a decimal comma in the last row", inLastRow('"1,5",'), ROWS + 1, "mixes decimal marks"],
+      ["an open quote in the last row", inLastRow('1.5,"x'), ROWS + 1, "quote is not closed"],
+      ["an account that is listed far earlier", inLastRow(`1.5,\n${accountOf(3)},1,`), ROWS + 2, "on line 5"],
+      [
+        "a column of row numbers",
+        listOf("", () => "").replace(/^0x(\w+),/gm, (_, n) => `${Number(`0x${n}`)},0x${n}`),
+        2,
+        "--amount-column 1",
+      ],
+      ["a row past the limit", `${A},1\n${B},${"1".repeat(70_000)}`, 2, "65,536 characters"],
+      ["an open quote that swallows the list", `${A},"1\n${"note\n".repeat(70_000)}`, 1, "65,536 characters"],
+      ["too many columns", `${A},1${",".repeat(300)}`, 1, "256 columns"],
+      ["a list without an entry near its start", `${"a,1\n".repeat(1_000)}${A},1`, 1, "first 1,000 rows"],
+    ]);
+  });
 
   describe("layout", () => {
     it("reads the same entries with any separator, title and headings", () => {
@@ -195,8 +233,8 @@ describe("parseRecipientList", () => {
 
     it("reads back every amount in the forms that the task prints", () => {
       const readsBack = (wei: bigint): void => {
-        expect(read(`${A},${formatEther(wei)} COS`, { decimalMark: "." }).entries[0]?.amount).to.equal(wei);
-        expect(read(`${A},${wei}`, { unit: "wei" }).entries[0]?.amount).to.equal(wei);
+        expect(read(`${A},${formatEther(wei)} COS`, { decimalMark: "." }).entries.at(0).amount).to.equal(wei);
+        expect(read(`${A},${wei}`, { unit: "wei" }).entries.at(0).amount).to.equal(wei);
       };
       fc.assert(fc.property(fc.bigInt(1n, 10n ** 27n), readsBack), { seed: 1, numRuns: 50 });
     });
@@ -232,7 +270,7 @@ describe("parseRecipientList", () => {
         `address amount (wei)\n${A} 5000`,
       ]) {
         expect(problemsOf(text, { amountColumn: "2" })[0]?.reason, text).to.contain("--unit wei");
-        expect(read(text, { unit: "wei" }).entries[0]?.amount).to.equal(5000n);
+        expect(read(text, { unit: "wei" }).entries.at(0).amount).to.equal(5000n);
       }
     });
 

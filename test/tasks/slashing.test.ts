@@ -4,6 +4,7 @@ import { loadFixture, mine, setCode } from "@nomicfoundation/hardhat-network-hel
 import { expect } from "chai";
 import { concat, dataLength, dataSlice, id } from "ethers";
 import hre, { ethers } from "hardhat";
+import { logHistoryOf } from "../../deploy/logHistory";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { headerDigest, type Header, type Target } from "../../protocol/crosschain/header";
@@ -165,7 +166,7 @@ describe("validator:slash", () => {
       }
     });
     const ends = { sourceChainId: 31_337n, sourceGateway: await gateway.getAddress() };
-    const history = new LaneHistory({ ...session, provider }, deployment, {
+    const history = new LaneHistory({ ...session, provider, history: logHistoryOf(provider) }, deployment, {
       ...ends,
       targetChainId: REMOTE_CHAIN,
       targetGateway: REMOTE_GATEWAY,

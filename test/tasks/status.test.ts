@@ -1,6 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
+import { logHistoryOf } from "../../deploy/logHistory";
 import { openSession } from "../../tasks/session";
 import { showDeployment, type DeploymentStatus } from "../../tasks/status/showDeployment";
 import { intercepting } from "../support/endpoints/intercepting";
@@ -63,7 +64,12 @@ describe("status", () => {
     });
     const lines: string[] = [];
     const session = await openSession(hre, { deployment: file });
-    const status = await showDeployment({ ...session, provider, say: (line) => void lines.push(line) });
+    const status = await showDeployment({
+      ...session,
+      provider,
+      history: logHistoryOf(provider),
+      say: (line) => void lines.push(line),
+    });
     expect(status.lanes).to.have.lengthOf(1);
     expect(status.scheduled.unknown).to.contain("does not serve logs");
     expect(lines.at(-1)).to.contain("UNKNOWN");

@@ -3,11 +3,13 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import hre from "hardhat";
 import { buildCompilations } from "../../deploy/build/compilation";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
+import { connectContracts, type DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { fileDeploymentStore, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import type { Finding } from "../../deploy/finding";
 import { verifyState } from "../../deploy/verify/verifyState";
 import { TaskError } from "../../tasks/taskError";
 import { deployHome, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
+import { resetChain } from "../support/sharedFixture";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { errorOf } from "../support/expectError";
 import type { DeploymentParameters } from "../../deploy/parameters";
@@ -76,4 +78,12 @@ export async function recordingSay<Result extends object>(
   } finally {
     console.log = log;
   }
+}
+
+/** Deploys with the task itself on an empty chain, so that `verify:state` finds the parameters that it expects. */
+export async function deployedWithDefaults(): Promise<{ readonly file: string } & DeployedContracts> {
+  await resetChain();
+  const file = await writeDeploymentFile();
+  const deploymentFile = await run<DeploymentFile>(file, "deploy", { noCompile: true });
+  return { file, ...(await connectContracts(deploymentFile, hre.ethers.provider, testArtifacts)) };
 }

@@ -1,11 +1,22 @@
 import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Signature, Wallet, ZeroAddress, ZeroHash, id as hashOf, keccak256, parseEther, toQuantity } from "ethers";
+import {
+  Signature,
+  Wallet,
+  ZeroAddress,
+  ZeroHash,
+  id as hashOf,
+  keccak256,
+  parseEther,
+  toQuantity,
+  getAddress,
+} from "ethers";
 import { ethers, network } from "hardhat";
 import { mined } from "../../sdk/chain/mined";
 import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { LOCAL_AIRDROP } from "../../devnet/economy";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
+import { readPositions } from "../../web/src/features/earn/positions";
 import { assetsOn } from "../../web/src/features/wallet/assets";
 import { delegation } from "../../web/src/features/earn/delegations";
 import { deposit } from "../../web/src/features/wallet/deposit";
@@ -52,7 +63,10 @@ describe("Web app: a user with a connected wallet", () => {
     user = scene.user;
   });
 
-  const view = () => readStaking(scene.site, user.address);
+  const view = async () => {
+    const { rows, isComplete } = await readPositions(scene.site, user.address, { isFull: true });
+    return { ...(await readStaking(scene.site, user.address)), positions: { rows, isComplete } };
+  };
   const position = async (key: string) => (await view()).positions.rows.find((each) => each.key.startsWith(key));
   const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
   const next = async (key: string, which: "action" | "option" = "action") =>
@@ -208,7 +222,7 @@ describe("Web app: a user with a connected wallet", () => {
   });
 
   it("claims an airdrop once, and releases vested tokens", async () => {
-    become(LOCAL_AIRDROP.entries[0]?.account ?? "");
+    become(getAddress(LOCAL_AIRDROP.entries.at(0).account));
     await next("airdrop");
     expect([await cos(), await position("airdrop")]).to.deep.equal([parseEther("500"), undefined]);
     become(await (await parts()).multisig.getAddress());

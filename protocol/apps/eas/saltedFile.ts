@@ -3,7 +3,7 @@ import { toUtf8Bytes } from "ethers";
 /** The suffix that is appended to the original file name to name its salted copy. */
 export const SALTED_ENDING = ".salted";
 const HEADER = /^salt 0x[0-9a-f]{64}\n$/;
-const HEADER_BYTES = 72;
+export const HEADER_BYTES = 72;
 
 /** Prepends a line with a 32-byte random salt to a file, so that nobody can guess the file's content from its hash. */
 export function salted(content: Uint8Array, salt: string): Uint8Array {

@@ -5,7 +5,7 @@ import { decodeCallResult } from "../../../runtime/chain/callResult";
 import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
 import type { Ask, RpcClient } from "../../../runtime/chain/endpoints/rpc";
 import { LogHistory, type LogSearch } from "../../../runtime/chain/logs/logHistory";
-import { PAGE_BYTES } from "../../../runtime/chain/logs/logPager";
+import { PAGE_BYTES } from "../../../runtime/chain/logs/endpointLogs";
 import { scheduleOf } from "../../../runtime/chain/scheduleOf";
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainLog } from "../../../runtime/ports";
@@ -47,7 +47,7 @@ export class ScheduleReader {
     readonly signal: AbortSignal,
   ) {
     const ask: Ask = (method, params, maxBytes) => access.request(method, params, signal, maxBytes);
-    this.history = new LogHistory(ask, undefined, signal);
+    this.history = new LogHistory(ask, { signal });
   }
 
   /** Adds the calls that were scheduled since `previous` was made, and removes those that have ended. */

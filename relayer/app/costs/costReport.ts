@@ -83,7 +83,7 @@ async function readChain(inputs: Inputs, access: ChainAccess): Promise<Omit<Chai
   const { store, own, since, signal } = inputs;
   const ask = (method: string, params: readonly unknown[], maxBytes?: number) =>
     access.request(method, params, signal, maxBytes);
-  const history = new LogHistory(ask, undefined, signal);
+  const history = new LogHistory(ask, { signal });
   const period = await findPeriod(access, history, since, signal);
   // The store also knows the sender keys that have been replaced.
   const senders = distinct([own.sender, ...(await store.costs.senders(access.config.chainId))]);

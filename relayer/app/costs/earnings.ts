@@ -4,7 +4,8 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import type { LogHistory } from "../../../runtime/chain/logs/logHistory";
-import type { ChainLog, LogFilter } from "../../../runtime/ports";
+import type { ChainLog } from "../../../runtime/ports";
+import type { LogFilter } from "../../../sdk/chain/logs/logFilter";
 import type { ChainConfig } from "../../config/config";
 import { dayOf, reasonOf, type Gap, type Period } from "./period";
 

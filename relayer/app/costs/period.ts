@@ -1,5 +1,5 @@
 import type { LogHistory } from "../../../runtime/chain/logs/logHistory";
-import type { BlockRange } from "../../../runtime/chain/logs/logPager";
+import type { BlockRange } from "../../../sdk/chain/logs/logFilter";
 import { describeError } from "../../../runtime/errors";
 import { withoutCredentials } from "../../../runtime/secretUrl";
 import type { ChainAccess } from "../chainAccess";

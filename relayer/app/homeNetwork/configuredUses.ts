@@ -1,11 +1,11 @@
-import { globSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { isMap, visit } from "yaml";
 import * as z from "zod";
 import { isBsc } from "../../../protocol/chains";
-import { decodeText } from "../../../protocol/input/decodeText";
 import { yamlTree } from "../../../protocol/input/document";
 import { cleanText } from "../../../protocol/input/text";
+import { readUserText } from "../../../sdk/store/userFile";
 import { readDeploymentFile } from "../../config/deploymentFile";
 import { chainIdOfName, homeNetworkOf, type HomeNetwork, type NetworkUse } from "./homeNetwork";
 
@@ -36,7 +36,7 @@ function readLeniently(
   path: string,
 ): Record<"deployments" | "keystores" | "remoteKeys", readonly string[]> | undefined {
   try {
-    const document = yamlTree(decodeText(readFileSync(path)));
+    const document = yamlTree(readUserText(path, "document"));
     const { chains } = chainsSchema.parse(document.toJS());
     const keystores: string[] = [];
     const remoteKeys: string[] = [];

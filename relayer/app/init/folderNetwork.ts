@@ -1,8 +1,8 @@
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { decodeText } from "../../../protocol/input/decodeText";
 import { cleanText } from "../../../protocol/input/text";
-import { configError } from "../../../runtime/config/settings";
+import { configError, requireParsed } from "../../../runtime/config/settings";
+import { readUserText } from "../../../sdk/store/userFile";
 import { configuredUses } from "../homeNetwork/configuredUses";
 import {
   NETWORK_NAMES,
@@ -69,7 +69,8 @@ async function enrolledUses(keys: string, parameters: string): Promise<readonly 
   for (const name of keystores) addresses.push(await addressOfInitKey(join(keys, name)));
   return [...NETWORK_NAMES].flatMap(([chainId, name]) => {
     const source = join(parameters, `${name}.yaml`);
-    const text = existsSync(source) ? cleanText(decodeText(readFileSync(source))).toLowerCase() : "";
+    if (!existsSync(source)) return [];
+    const text = cleanText(requireParsed(source, () => readUserText(source, "document"))).toLowerCase();
     return addresses.some((address) => text.includes(address.toLowerCase())) ? [{ chainId, source }] : [];
   });
 }

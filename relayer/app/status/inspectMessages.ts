@@ -92,7 +92,7 @@ function gatewayChainOf({ config, signal }: Inspector, chainId: bigint): Gateway
     gateway: chain.gateway,
     finality: chain.finality,
     ask,
-    history: new LogHistory(ask, undefined, signal),
+    history: new LogHistory(ask, { signal }),
   };
 }
 

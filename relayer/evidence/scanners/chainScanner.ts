@@ -1,7 +1,8 @@
 import { ZeroAddress } from "ethers";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
-import type { BlockBody, BlockCall, ChainLog, LogFilter } from "../../../runtime/ports";
+import type { BlockBody, BlockCall, ChainLog } from "../../../runtime/ports";
+import type { LogFilter } from "../../../sdk/chain/logs/logFilter";
 import type { EvidenceChain, EvidenceDeps } from "../evidenceDeps";
 import type { Intake } from "../intake";
 import { decodeSignedCall, type SignedContent } from "../statements";

@@ -2,7 +2,8 @@ import { hexlify } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { DATA_MODE, batchHash, type Batch, type PostedSegment } from "../../../protocol/layer2/batch";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
-import type { BlockBody, LogFilter } from "../../../runtime/ports";
+import type { BlockBody } from "../../../runtime/ports";
+import type { LogFilter } from "../../../sdk/chain/logs/logFilter";
 import { blobBatch, calldataBatch, decodePosting } from "./rollupCalls";
 
 const BATCH_POSTED = ROLLUP.getEvent("BatchPosted").topicHash;

@@ -7,6 +7,7 @@ import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import type { BlobReader, BodyReader, ChainReader, ServedBlob } from "../../../runtime/ports";
 import type { BlobProver } from "../kzg/blobProver";
 import { logsOfPostings, type Posting } from "../contract/postings";
+import { BatchTrail } from "./batchTrail";
 import { PostingReader, type BatchPlace } from "./postingReader";
 import type { KnownBatch } from "../replica/knownBatch";
 import type { PostedBatch } from "../replica/replica";
@@ -22,6 +23,31 @@ const CACHE_BYTES = 64 * 1024 * 1024;
 
 /** The number of batches that a backward search must have passed before it starts prefetching earlier blocks. */
 const LONG_WAY = 3;
+/**
+ * The number of batches between two links of the trail. A path has fewer than twice as many, and a restart reads at most
+ * three times as many again. That many batches of calldata fit into the cache.
+ */
+const STRETCH = 256n;
+
+/** Where a backward walk ends, and who watches it. */
+export interface Walk {
+  /** Returns true for a batch that the caller already has. */
+  readonly isKnown: (place: BatchPlace) => boolean;
+  /** No batch with a higher number is known. */
+  readonly maxKnown: bigint;
+  /** Called from time to time during a long walk, with the number of the batch that it has reached. */
+  readonly onProgress?: (number: bigint) => void;
+}
+
+/** The batches that follow a known one. */
+export interface BatchPath {
+  /** The hash of the known batch. */
+  readonly from: string;
+  /** In ascending order. */
+  readonly places: readonly BatchPlace[];
+  /** True if more batches follow. Execute these, and then ask again. */
+  readonly isPartial: boolean;
+}
 
 /**
  * Reads batches from the layer 1 transactions that posted them. Each batch contains its parent's block number, so the
@@ -29,6 +55,8 @@ const LONG_WAY = 3;
  * stored on layer 1.
  */
 export class BatchReader {
+  /** The number of batches that walks have read, except new ones. It shows whether a failed walk has made progress. */
+  walked = 0;
   /**
    * The batches found by the backward search. The last ones found are executed first, so the cache evicts the ones that
    * were found earliest.
@@ -37,6 +65,9 @@ export class BatchReader {
   private readonly postings: PostingReader;
   /** Parents of found batches, so that an interrupted search continues where it stopped. */
   private readonly parents = new LRUCache<string, BatchPlace>({ max: KNOWN_PARENTS });
+  private readonly trail: BatchTrail;
+  /** The batch at which the last walk began. */
+  private lastStart: bigint | undefined;
 
   constructor(
     private readonly rollup: string,
@@ -44,38 +75,54 @@ export class BatchReader {
       readonly reader: BodyReader & BlobReader & Pick<ChainReader, "logs">;
       readonly crypto: LedgerCrypto;
       readonly prover: Pick<BlobProver, "commit" | "verify">;
+      /** Where a long walk keeps its progress across restarts. */
+      readonly directory?: string | undefined;
     },
     cacheBytes = CACHE_BYTES,
   ) {
     this.cached = new LRUCache({ maxSize: cacheBytes, sizeCalculation: sizeOf });
     this.postings = new PostingReader(rollup, deps);
+    this.trail = new BatchTrail(deps.directory);
   }
 
   /**
-   * Walks backward from `latest` until it reaches a batch for which `isKnown` returns true. Returns that batch's hash
-   * as `from`, and the locations of all later batches in ascending order. The data of the earliest ones stays cached
-   * until it is read. Rejects if `isKnown` throws.
+   * Walks backward from `latest` to a known batch, and returns the batches after it. Of a long history, it returns only
+   * the oldest ones, and skips the rest in later calls. Their data stays cached until it is read. Rejects if `isKnown`
+   * throws.
    */
-  async pathTo(
-    latest: BatchPlace,
-    isKnown: (place: BatchPlace) => boolean,
-    signal: AbortSignal,
-  ): Promise<{ readonly from: string; readonly places: readonly BatchPlace[] }> {
-    const places: BatchPlace[] = [];
+  async pathTo(latest: BatchPlace, { isKnown, maxKnown, onProgress }: Walk, signal: AbortSignal): Promise<BatchPath> {
+    let places: BatchPlace[] = [];
     let place = latest;
-    while (!isKnown(place)) {
+    const newestOld = this.lastStart ?? latest.number;
+    this.lastStart = latest.number;
+    while (place.number > maxKnown || !isKnown(place)) {
       if (place.number === 0n) {
         throw new RangeError(
           `the rollup at ${this.rollup} has the initial batch ${place.hash}, which this node does not know. Check ` +
             "that the configured rollup address and the saved state belong to the same deployment",
         );
       }
+      const descendant = place.number % STRETCH === 0n ? places.at(-Number(STRETCH)) : undefined;
+      if (descendant !== undefined) {
+        this.trail.add(descendant, place);
+        onProgress?.(place.number);
+        places = [];
+      }
+      const ancestor = this.trail.ancestorOf(place);
+      if (ancestor !== undefined && ancestor.number > maxKnown) {
+        place = ancestor;
+        places = [];
+        continue;
+      }
       places.push(place);
       const known = this.parents.get(place.hash);
       if (known === undefined && places.length >= LONG_WAY) await this.postings.readAhead(place.blockNumber, signal);
       place = known ?? (await this.parentOf(place, signal));
+      if (known === undefined && place.number < newestOld) this.walked += 1;
     }
-    return { from: place.hash, places: places.reverse() };
+    const isPartial = (places[0] ?? place) !== latest;
+    if (!isPartial) this.trail.clear();
+    return { from: place.hash, places: places.reverse(), isPartial };
   }
 
   private async parentOf(place: BatchPlace, signal: AbortSignal): Promise<BatchPlace> {

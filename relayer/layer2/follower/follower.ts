@@ -1,6 +1,7 @@
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainReader } from "../../../runtime/ports";
-import type { BatchReader } from "./batchReader";
+import type { BatchReader, Walk } from "./batchReader";
+import type { BatchPlace } from "./postingReader";
 import { readAhead, type ReadyBatch } from "./readAhead";
 import type { EmitRollup } from "./followerEvents";
 import type { QueueReader } from "./queueReader";
@@ -84,7 +85,10 @@ export class Follower {
       // Continue despite the failure, because missing entries are fetched individually when they are needed.
       emit({ kind: "failed", part: "queue", error });
     });
-    await this.follow(at, signal);
+    while (await this.follow(at, signal)) {
+      await replica.save(true);
+      emit({ kind: "catching_up", phase: "executing", remaining: at.head.number - replica.at.batch.number });
+    }
     this.settle(block);
     this.reportInvalidBatch(block);
     await replica.save();
@@ -105,28 +109,19 @@ export class Follower {
     this.synced = at;
   }
 
-  private async follow({ block, head, headHash }: RollupAt, signal: AbortSignal): Promise<void> {
+  /** Executes the next batches. Returns true if they were valid and the contract has more. */
+  private async follow({ block, head, headHash }: RollupAt, signal: AbortSignal): Promise<boolean> {
     const { batches, replica, emit } = this.deps;
     const latest = { number: head.number, hash: headHash, blockNumber: head.blockNumber };
-    const min = replica.final.batch.number;
-    const { from, places } = await batches.pathTo(
-      latest,
-      ({ hash, number }) => {
-        if (hash === this.found?.batch.hash || replica.find(hash) !== undefined) return true;
-        if (number > min) return false;
-        throw new RelayerError(
-          "STATE_ROLLED_BACK",
-          `Batch ${min} on chain differs from the batch that this node started from.`,
-          {
-            alert: true,
-            context: { number, hash, min },
-          },
-        );
-      },
-      signal,
-    );
+    const executedUpTo = replica.at.batch.number;
+    const walk: Walk = {
+      isKnown: (place) => this.isKnown(place),
+      maxKnown: this.found?.batch.batch.number ?? executedUpTo,
+      onProgress: (number) => emit({ kind: "catching_up", phase: "finding", remaining: number - executedUpTo }),
+    };
+    const { from, places, isPartial } = await batches.pathTo(latest, walk, signal);
     // An invalid batch has no valid successors.
-    if (from === this.found?.batch.hash) return;
+    if (from === this.found?.batch.hash) return false;
     this.found = undefined;
     const base = replica.find(from);
     if (base !== undefined && replica.at.hash !== from) {
@@ -137,10 +132,21 @@ export class Follower {
     for await (const batch of readAhead(places, replica.at.batch.state.queue, this.deps, block, signal)) {
       signal.throwIfAborted();
       const executed = await this.deps.beforeBatch?.(batch, replica, signal);
-      if (!(await this.apply(batch, executed))) return;
+      if (!(await this.apply(batch, executed))) return false;
       this.settle(block);
       await replica.save();
     }
+    return isPartial;
+  }
+
+  /** @throws STATE_ROLLED_BACK if the batch takes the place of one that this node has as final. */
+  private isKnown({ hash, number }: BatchPlace): boolean {
+    const { replica } = this.deps;
+    if (hash === this.found?.batch.hash || replica.find(hash) !== undefined) return true;
+    const min = replica.final.batch.number;
+    if (number > min) return false;
+    const message = `Batch ${min} on chain differs from the batch that this node started from.`;
+    throw new RelayerError("STATE_ROLLED_BACK", message, { alert: true, context: { number, hash, min } });
   }
 
   /** Executes a batch. Returns false if the batch is invalid. */

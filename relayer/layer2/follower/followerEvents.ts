@@ -19,6 +19,8 @@ export type FollowerEvent =
       readonly batchHash: string;
       readonly transactions: number;
     }
+  /** A node that is far behind first finds the missing batches, from the newest one back, and then executes them. */
+  | { readonly kind: "catching_up"; readonly phase: "finding" | "executing"; readonly remaining: bigint }
   | { readonly kind: "batch_invalid"; readonly proof: InvalidSegment }
   /** An invalid batch became final, so it can no longer be challenged. */
   | { readonly kind: "invalid_batch_final"; readonly number: bigint; readonly batchHash: string }

@@ -12,6 +12,7 @@ type Logged = Exclude<Progress, Gauged>;
 
 const LINES: LogLines<Logged["kind"]> = {
   batch_applied: ["debug", "batch re-executed"],
+  catching_up: ["info", "catching up with layer 2"],
   batch_invalid: ["error", "invalid batch found"],
   invalid_batch_final: ["error", "invalid batch became final"],
   rolled_back: ["warn", "batches rolled back by layer 1"],

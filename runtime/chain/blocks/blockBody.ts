@@ -1,4 +1,5 @@
-import type { BlockBody, BlockCall, LogFilter } from "../../ports";
+import type { BlockBody, BlockCall } from "../../ports";
+import type { LogFilter } from "../../../sdk/chain/logs/logFilter";
 import { parseLogs } from "../logs/logQuery";
 import { bytes, fields, list, quantity, toQuantity } from "../endpoints/quantity";
 import type { Ask } from "../endpoints/rpc";

@@ -1,5 +1,6 @@
 import { RelayerError } from "../../errors";
-import type { BlobReader, BlockBody, BodyReader, LogFilter, ServedBlob } from "../../ports";
+import type { BlobReader, BlockBody, BodyReader, ServedBlob } from "../../ports";
+import type { LogFilter } from "../../../sdk/chain/logs/logFilter";
 import { endpointsFailed } from "../endpoints/agreement";
 import { emittingBody, wholeBody } from "./blockBody";
 import type { EndpointPool } from "../endpoints/endpointPool";

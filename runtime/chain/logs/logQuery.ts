@@ -1,5 +1,6 @@
+import { valuesOf, type LogFilter } from "../../../sdk/chain/logs/logFilter";
 import { RelayerError } from "../../errors";
-import type { ChainLog, LogFilter } from "../../ports";
+import type { ChainLog } from "../../ports";
 import { bytes, fields, list, quantity } from "../endpoints/quantity";
 
 /**
@@ -47,11 +48,6 @@ export function matches(log: Pick<ChainLog, "address" | "topics">, { address, to
       return wanted === null || (found !== undefined && valuesOf(wanted).includes(found));
     })
   );
-}
-
-/** Accepted values of a topic position, in lowercase. */
-export function valuesOf(wanted: string | readonly string[]): readonly string[] {
-  return (typeof wanted === "string" ? [wanted] : wanted).map((value) => value.toLowerCase());
 }
 
 /** Sorts logs by block and position and removes duplicates. */

@@ -1,10 +1,11 @@
+import { valuesOf, type LogFilter } from "../../../sdk/chain/logs/logFilter";
 import { RelayerError, describeError } from "../../errors";
-import type { ChainLog, LogFilter, LogPage } from "../../ports";
+import type { ChainLog, LogPage } from "../../ports";
 import { chainBelow } from "../finality/ancestors";
 import type { VerifiedHeader } from "../finality/verifyHeader";
 import { NoResponseError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
-import { LogPager, PAGE_BYTES } from "./logPager";
-import { parseLogs, sortLogs, valuesOf } from "./logQuery";
+import { EndpointLogs, PAGE_BYTES } from "./endpointLogs";
+import { parseLogs, sortLogs } from "./logQuery";
 import { rejectionOf } from "./logRejection";
 import { bloomAdmits } from "./logsBloom";
 import { isPruned } from "./prunedLogs";
@@ -22,7 +23,7 @@ const PRUNABLE_BLOCKS = 80_000n;
 
 /** Reads logs of final blocks page by page, from several endpoints that have different limits and may omit logs. */
 export class LogReader {
-  private readonly pagers = new Map<Endpoint, LogPager>();
+  private readonly pagers = new Map<Endpoint, EndpointLogs>();
   /** The block at which each endpoint was last shown to have logs. */
   private readonly kept = new Map<Endpoint, bigint>();
 
@@ -80,8 +81,8 @@ export class LogReader {
     return attempt === 0 ? this.pool.first(operation, signal) : this.pool.only(operation, signal, attempt);
   }
 
-  private pagerOf(endpoint: Endpoint): LogPager {
-    const pager = this.pagers.get(endpoint) ?? new LogPager(endpoint, this.range);
+  private pagerOf(endpoint: Endpoint): EndpointLogs {
+    const pager = this.pagers.get(endpoint) ?? new EndpointLogs(endpoint, this.range);
     this.pagers.set(endpoint, pager);
     return pager;
   }

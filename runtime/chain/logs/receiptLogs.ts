@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { within } from "../../async/abort";
 import { ResponseTooLargeError } from "../../http/httpRequest";
-import type { LogFilter } from "../../ports";
+import type { LogFilter } from "../../../sdk/chain/logs/logFilter";
 import type { Endpoint } from "../endpoints/endpointPool";
 import { bytes, fields, list, toQuantity } from "../endpoints/quantity";
 import { BLOCK_BYTES } from "../endpoints/rpc";

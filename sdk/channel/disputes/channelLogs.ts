@@ -1,6 +1,6 @@
 import type { Log } from "ethers";
 import { STATE_CHANNELS, type StateChannelsAbi } from "../../../protocol/abi/stateChannels";
-import { stateHash, type ChannelState } from "../../../protocol/game/channel";
+import { CHANNEL_PHASE, stateHash, type ChannelState } from "../../../protocol/game/channel";
 import type { ContractClient } from "../../chain/contractClient";
 import { SdkError } from "../../errors";
 import type { ChannelStatus } from "../channelStatus";
@@ -29,7 +29,7 @@ export class ChannelLogs {
     if (found !== undefined) return found;
     const base = known.find(({ version }) => version === status.version);
     let cause: unknown;
-    for (const read of [() => this.ofDispute(), () => this.ofLastCall(status)]) {
+    for (const read of [() => this.ofDispute(status), () => this.ofLastCall(status)]) {
       try {
         const state = this.replay(await read(), base);
         if (state !== undefined && stateHash(state) === status.stateHash) return state;
@@ -42,13 +42,21 @@ export class ChannelLogs {
 
   /** Returns the final payouts in player order, or `undefined` if the channel is not closed or its log is not found. */
   async payouts(): Promise<readonly bigint[] | undefined> {
-    const [log] = await this.contract.logsBackwards([CLOSED, this.id], this.fromBlock, (all) => all.length > 0);
+    const isClosed = async (block?: number): Promise<boolean> =>
+      (await this.contract.read("statusOf", [this.id], block)).phase === BigInt(CHANNEL_PHASE.closed);
+    if (!(await isClosed())) return undefined;
+    // The contract does not store when a channel was closed.
+    const toBlock = await this.contract.blockSince(isClosed);
+    const until = (page: readonly Log[]): boolean => page.length > 0;
+    const [log] = await this.contract.logs({ topics: [CLOSED, this.id], fromBlock: this.fromBlock, toBlock, until });
     return log === undefined ? undefined : STATE_CHANNELS.decodeEventLog("ChannelClosed", log).payouts;
   }
 
-  private ofDispute(): Promise<readonly Log[]> {
-    const isBegin = ({ topics }: Log): boolean => topics[0] === CHALLENGED;
-    return this.contract.logsBackwards([null, this.id], this.fromBlock, (all) => all.some(isBegin));
+  /** Returns the logs from the start of the dispute on. None that changes its state is later than its deadline. */
+  private async ofDispute({ deadline }: ChannelStatus): Promise<readonly Log[]> {
+    const toBlock = await this.contract.blockAt(deadline);
+    const until = (page: readonly Log[]): boolean => page.some(({ topics }) => topics[0] === CHALLENGED);
+    return this.contract.logs({ topics: [null, this.id], fromBlock: this.fromBlock, toBlock, until });
   }
 
   /**

@@ -1,6 +1,9 @@
+import { isDeepStrictEqual } from "node:util";
 import { ZeroAddress, sha256 } from "ethers";
+import type { NamedBy } from "../../../protocol/api/fileServerApi";
 import type { GridParcel } from "../../../protocol/api/grid";
 import type { FileId } from "../../../protocol/files/cid";
+import { inSlices } from "../../../runtime/async/timeSlices";
 import type { Clock } from "../../../runtime/ports";
 import { requireKnownJson } from "../../../runtime/version";
 import type { Bucket } from "../store/bucket";
@@ -10,6 +13,7 @@ import type { ChainPort, IndexerPort, Lists, CreationRow } from "./sources";
 const STATE = "state/catalog";
 /** Format version of the catalog. It also stands for the layout of the whole bucket. */
 const VERSION = 1;
+const START = `{"version":${VERSION},`;
 /**
  * Time by which the indexer may lag behind the chain. Data that an upload read directly from the chain overrides the
  * indexer's data for this long.
@@ -28,7 +32,9 @@ interface State extends Lists {
 /** Returns the bytes of a bucket's catalog, if it has one. Throws DATA_TOO_NEW if its format is newer. */
 export async function storedCatalog(bucket: Pick<Bucket, "get">): Promise<Buffer | undefined> {
   const bytes = await bucket.get(STATE);
-  if (bytes !== undefined) requireKnownJson("The file server's catalog", bytes.toString(), VERSION);
+  // Parsing a large catalog would block the server, and this release's own is known by its start.
+  const isOwnFormat = bytes?.toString("latin1", 0, START.length) === START;
+  if (bytes !== undefined && !isOwnFormat) requireKnownJson("The file server's catalog", bytes.toString(), VERSION);
   return bytes;
 }
 
@@ -51,14 +57,15 @@ export class Catalog {
   /** False until the indexer has responded at least once, either to this process or to an earlier one. */
   isKnown = false;
   private blocked: readonly string[] = [];
-  private saved = "";
+  private isSaved = false;
   private readonly patches = new Map<string, { readonly at: number; readonly apply: () => void }>();
 
   constructor(
     private readonly ports: { readonly indexer: IndexerPort; readonly chain: ChainPort; readonly bucket: Bucket },
     private readonly bans: Bans,
     private readonly clock: Pick<Clock, "monotonic">,
-    private readonly changed: () => void,
+    /** Called with what has changed, or with nothing if that is the list of bans. */
+    private readonly onChange: (namer?: NamedBy) => void,
   ) {}
 
   /**
@@ -74,7 +81,7 @@ export class Catalog {
       for (const [account, wei] of state.pledges) this.stakes.set(account, { wei: BigInt(wei), at: -Infinity });
       this.blocked = state.blocked;
       this.bans.block(state.blocked);
-      this.take(state);
+      await this.take(state);
     } catch {
       this.isKnown = false;
       await this.ports.bucket.put(`${STATE}-unreadable-${sha256(bytes).slice(2, 18)}`, bytes);
@@ -94,11 +101,9 @@ export class Catalog {
     const began = this.clock.monotonic();
     const stakes = new Map([...this.stakes].map(([account, { wei }]) => [account, wei]));
     const lists = await this.ports.indexer.lists(signal, stakes);
-    const before = this.text();
     for (const [key, { at }] of this.patches) if (began - at >= LAG_MS) this.patches.delete(key);
-    const wasKnown = this.isKnown;
-    this.take(lists);
-    if (!wasKnown || this.text() !== before) this.changed();
+    if (!this.isKnown) this.changed();
+    await this.take(lists);
     for (const account of this.stakes.keys()) if (!this.listings.has(account)) this.stakes.delete(account);
     const isDue = (account: string): boolean => began - (this.stakes.get(account)?.at ?? -Infinity) >= STAKE_REFRESH_MS;
     // If the chain is unavailable, the cached stakes remain and the next call continues from here.
@@ -108,10 +113,14 @@ export class Catalog {
   }
 
   async save(): Promise<void> {
-    const text = this.text();
-    if (!this.isKnown || text === this.saved) return;
-    await this.ports.bucket.put(STATE, Buffer.from(text));
-    this.saved = text;
+    if (!this.isKnown || this.isSaved) return;
+    this.isSaved = true;
+    try {
+      await this.ports.bucket.put(STATE, await this.serialize());
+    } catch (error) {
+      this.isSaved = false;
+      throw error;
+    }
   }
 
   /**
@@ -129,14 +138,16 @@ export class Catalog {
       // The seller may be this server's owner, so a buyer's files must not be attributed to the seller.
       const isSold = known?.holder !== undefined && !(await this.ports.chain.holds(known.holder, known.id));
       const updates = { scene, ...(isSold && { holder: ZeroAddress }) };
-      this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), ...updates }));
+      this.patch(place, { parcel: [x, y] }, () =>
+        this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), ...updates }),
+      );
     }
     return this.parcels.get(place);
   }
 
   async confirmCreation(id: string): Promise<CreationRow | undefined> {
     const creation = this.creations.has(id) ? undefined : await this.ports.chain.creationOf(id);
-    if (creation !== undefined) this.patch(id, () => this.creations.set(id, creation));
+    if (creation !== undefined) this.patch(id, { creation: id }, () => this.creations.set(id, creation));
     return this.creations.get(id);
   }
 
@@ -148,7 +159,9 @@ export class Catalog {
     const file = await this.ports.chain.listingOf(account, cid);
     if (file?.cid !== cid) return undefined;
     await this.confirmStake(account);
-    if (this.listings.get(account)?.get(cid) !== file.size) this.patch(account + cid, () => this.list(account, file));
+    if (this.listings.get(account)?.get(cid) !== file.size) {
+      this.patch(account + cid, { account }, () => list(this.listings, account, file));
+    }
     return file;
   }
 
@@ -156,39 +169,73 @@ export class Catalog {
     const wei = await this.ports.chain.stakeOf(account);
     const before = this.stakes.get(account)?.wei;
     this.stakes.set(account, { wei, at: this.clock.monotonic() });
-    if (wei !== before) this.changed();
+    if (wei !== before) this.changed({ account });
     return wei;
   }
 
-  private patch(key: string, apply: () => void): void {
+  private changed(namer?: NamedBy): void {
+    this.isSaved = false;
+    this.onChange(namer);
+  }
+
+  private patch(key: string, namer: NamedBy, apply: () => void): void {
     this.patches.set(key, { at: this.clock.monotonic(), apply });
     apply();
-    this.changed();
+    this.changed(namer);
   }
 
-  private list(account: string, { cid, size }: FileId): void {
-    this.listings.getOrInsert(account, new Map()).set(cid, size);
-  }
-
-  private take({ parcels, creations, listings }: Lists): void {
+  /** Replaces the lists, and reports each parcel, creation and account that differs. */
+  private async take(lists: Lists): Promise<void> {
+    const parcels = new Map<string, GridParcel>();
+    const creations = new Map<string, CreationRow>();
+    const listings = new Map<string, Map<string, number>>();
     const withScene = (parcel: GridParcel): GridParcel =>
       parcel.isBlocked ? { ...parcel, scene: parcel.scene ?? this.parcels.get(placeOf(parcel))?.scene } : parcel;
-    this.parcels = new Map(parcels.map((parcel) => [placeOf(parcel), withScene(parcel)]));
-    this.creations = new Map(creations.map((creation) => [creation.id, creation]));
-    this.listings = new Map();
-    this.isKnown = true;
-    for (const listing of listings) this.list(listing.account, listing);
+    await inSlices(lists.parcels, (parcel) => parcels.set(placeOf(parcel), withScene(parcel)));
+    await inSlices(lists.creations, (creation) => creations.set(creation.id, creation));
+    await inSlices(lists.listings, (listing) => list(listings, listing.account, listing));
+    const before = { parcels: this.parcels, creations: this.creations, listings: this.listings };
+    Object.assign(this, { parcels, creations, listings, isKnown: true });
     for (const { apply } of this.patches.values()) apply();
+    await this.compare(before.parcels, parcels, (_, { x, y }) => ({ parcel: [x, y] }));
+    await this.compare(before.creations, creations, (creation) => ({ creation }));
+    await this.compare(before.listings, listings, (account) => ({ account }));
   }
 
-  private text(): string {
-    return JSON.stringify({
-      version: VERSION,
-      parcels: [...this.parcels.values()],
-      creations: [...this.creations.values()],
-      blocked: this.blocked,
-      listings: [...this.listings].flatMap(([account, all]) => [...all].map(([cid, size]) => ({ account, cid, size }))),
-      pledges: [...this.stakes].map(([account, { wei }]) => [account, `${wei}`] as const),
-    } satisfies State);
+  private async compare<Row>(
+    before: ReadonlyMap<string, Row>,
+    after: ReadonlyMap<string, Row>,
+    namerOf: (key: string, row: Row) => NamedBy,
+  ): Promise<void> {
+    // The order of an account's files decides which of them fit into its quota.
+    const inOrder = (row: unknown): unknown => (row instanceof Map ? [...row].join() : row);
+    await inSlices(before, ([key, row]) => after.has(key) || this.changed(namerOf(key, row)));
+    await inSlices(after, ([key, row]) => {
+      if (!isDeepStrictEqual(inOrder(before.get(key)), inOrder(row))) this.changed(namerOf(key, row));
+    });
   }
+
+  /** Returns the JSON of the `State`. */
+  private async serialize(): Promise<Buffer> {
+    const rows: Record<Exclude<keyof State, "version">, Iterable<unknown>> = {
+      parcels: this.parcels.values(),
+      creations: this.creations.values(),
+      blocked: this.blocked,
+      listings: this.listings
+        .entries()
+        .flatMap(([account, all]) => all.entries().map(([cid, size]) => ({ account, cid, size }))),
+      pledges: this.stakes.entries().map(([account, { wei }]) => [account, `${wei}`]),
+    };
+    const fields: string[] = [];
+    for (const [name, values] of Object.entries(rows)) {
+      const texts: string[] = [];
+      await inSlices(values, (value) => texts.push(JSON.stringify(value)));
+      fields.push(`"${name}":[${texts.join()}]`);
+    }
+    return Buffer.from(`${START}${fields.join()}}`);
+  }
+}
+
+function list(listings: Map<string, Map<string, number>>, account: string, { cid, size }: FileId): void {
+  listings.getOrInsertComputed(account, () => new Map()).set(cid, size);
 }

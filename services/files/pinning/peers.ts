@@ -8,7 +8,7 @@ import { fetchBlock, fetchFile, requestContent } from "../../../sdk/files/fetchF
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import type { FileStore } from "../store/fileStore";
 import type { Space } from "./space";
-import { PRIORITY, keyOf, type Want } from "./want";
+import { keyOf, type Want } from "./want";
 
 /** Initial and maximum delay before a file is retried. The delay doubles with each failure. */
 const PAUSE_MS = { first: 5_000, max: 3_600_000 } as const;
@@ -87,22 +87,23 @@ export class Peers {
     // Repeat, because a downloaded scene references more files.
     for (let hasNew = true; hasNew;) {
       hasNew = false;
-      for (const want of (await this.space.plan()).missing) {
+      for (const want of (await this.space.plan()).missing()) {
         const isCopied = await attempt(keyOf(want), () => this.copy(want, unavailable, signal));
         hasNew ||= isCopied;
       }
     }
-    const { present, missing } = await this.space.plan();
-    for (const want of present.filter(({ priority }) => priority === PRIORITY.own)) {
+    const plan = await this.space.plan();
+    const missing = new Set(plan.missing().map(keyOf));
+    // Clear the delay, so that a copied file is fetched again immediately if it goes missing.
+    for (const key of attempts.keys()) if (!missing.has(key)) attempts.delete(key);
+    for (const want of plan.own()) {
       for (const peer of this.order) {
         await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, unavailable, signal));
       }
     }
-    // Clear the delay, so that a copied file is fetched again immediately if it goes missing.
-    for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;
     const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.max);
-    return { missing: missing.length, waitMs: Math.max(0, next - this.clock.monotonic()) };
+    return { missing: missing.size, waitMs: Math.max(0, next - this.clock.monotonic()) };
   }
 
   private async copy(want: Want, unavailable: Set<string>, signal: AbortSignal): Promise<boolean> {

@@ -6,8 +6,8 @@ import type { Clock } from "../../../runtime/ports";
 import { Mutex } from "../../../sdk/mutex";
 import { full } from "../store/bucket";
 import type { FileStore } from "../store/fileStore";
-import type { Bans } from "./bans";
-import { PRIORITY, hasSize, keyOf, wrongBytes, type Want } from "./want";
+import type { Plan } from "./plan";
+import { PRIORITY, wrongBytes, type Want } from "./want";
 
 /** Time for which a file stays in storage after nothing references it any more. */
 export const GRACE_MS = 7 * 86_400_000;
@@ -16,52 +16,30 @@ const NO_ROOM = "Stake more COS and list the file, or ask the operator to list y
 const LOW_DISK = "Its disk is almost full, so it takes no files until its operator frees up space.";
 
 /**
- * All files that are referenced on chain. `wants` lists the files to store, and `banned` lists the CIDs that banned
- * parcels and creations reference.
- */
-export interface Named {
-  readonly wants: readonly Want[];
-  readonly banned: readonly string[];
-}
-
-export interface Plan {
-  /** Wanted files that are stored (`present`) and not stored (`missing`). Both lists are sorted by priority. */
-  readonly present: readonly Want[];
-  readonly missing: readonly Want[];
-  /** Priority of each block, which is that of the most important file that contains the block. */
-  readonly priorities: ReadonlyMap<string, number>;
-  /** All stored blocks in eviction order, least important first. */
-  readonly victims: readonly string[];
-  /** Blocks to delete because they belong to a banned file and to no permitted file. */
-  readonly condemned: readonly string[];
-}
-
-/**
  * Decides which blocks to store and which to evict, so that storage stays within `maxBytes`. The bucket's `own` folder
  * lists the server owner's files, which are never evicted.
  */
 export class Space {
-  private readonly own = new Set<string>();
-  private planned: Promise<Plan> | undefined;
   /** Serializes writes, because concurrent writes would all count on the same free space. */
   private readonly mutex = new Mutex();
 
   constructor(
     private readonly store: FileStore,
     private readonly maxBytes: number,
-    private readonly bans: Bans,
-    private readonly named: () => Promise<Named>,
+    private readonly planned: Plan,
     private readonly clock: Pick<Clock, "now">,
     private readonly disk?: Pick<DiskReserve, "allows">,
   ) {}
 
-  /** Discards the cached storage plan. Call this when the set of referenced files has changed. */
-  replan(): void {
-    this.planned = undefined;
-  }
-
+  /** Returns the plan, with all changes applied. Read it before the next `await`. */
   plan(): Promise<Plan> {
     return this.mutex.runExclusive(() => this.current());
+  }
+
+  /** Learns which blocks the bucket has, and which belong to its owner. Other sites may write to it too. */
+  async relist(): Promise<void> {
+    await this.store.relist();
+    await this.readMarks();
   }
 
   /** Throws FULL unless the file fits, if need be after evicting less important files, and spares the disk's reserve. */
@@ -70,7 +48,7 @@ export class Space {
       if (!(await this.fitsDisk(spaceOf(size))) && (await this.store.find(cid)).size === undefined) {
         throw full(LOW_DISK);
       }
-      const excess = (await this.store.used()) + spaceOf(size) - this.maxBytes;
+      const excess = this.store.used + spaceOf(size) - this.maxBytes;
       if (excess <= 0 || (await this.store.find(cid)).size !== undefined) return;
       if (!(await this.worse(priority, excess)).isEnough) throw full(NO_ROOM);
     });
@@ -90,17 +68,14 @@ export class Space {
     const evict = async (excess: number, failure: HttpError): Promise<void> => {
       const { victims, isEnough } = await this.worse(want.priority, excess, sizes);
       if (!isEnough) throw failure;
-      this.replan();
       await this.store.delete(victims);
     };
     const write = async (): Promise<void> => {
       if (want.priority === PRIORITY.own) await this.markOwn(want.cid);
-      // Anyone can upload a public file again, so avoid a needless replan, which scans all files.
-      if (lacking() === 0 && ((await this.current()).priorities.get(want.cid) ?? Infinity) <= want.priority) return;
-      await this.store.put(blocks.filter(({ cid }) => !this.store.sizes.has(cid))).finally(() => this.replan());
+      await this.store.put(blocks.filter(({ cid }) => !this.store.sizes.has(cid)));
     };
     await this.mutex.runExclusive(async () => {
-      const excess = (await this.store.used()) + lacking() - this.maxBytes;
+      const excess = this.store.used + lacking() - this.maxBytes;
       if (lacking() > 0 && !(await this.fitsDisk(lacking()))) throw full(LOW_DISK);
       if (lacking() > 0 && excess > 0) await evict(excess, full(NO_ROOM));
       await write().catch(async (error: unknown) => {
@@ -118,23 +93,17 @@ export class Space {
    */
   sweep(isKnown: boolean): Promise<void> {
     return this.mutex.runExclusive(async () => {
-      this.replan();
-      const { present, priorities, condemned } = await this.current();
-      await this.store.delete(condemned);
-      const excess = (await this.store.used()) - this.maxBytes;
-      const { victims } = await this.worse(PRIORITY.listedGame, excess);
+      await this.readMarks();
+      await this.store.delete(await (await this.current()).condemned());
+      const { victims } = await this.worse(PRIORITY.listedGame, this.store.used - this.maxBytes);
       await this.store.delete(victims);
-      const aged = isKnown ? await this.age([...this.store.sizes.keys()].filter((cid) => !priorities.has(cid))) : 0;
-      if (condemned.length + victims.length + aged > 0) this.replan();
-      for (const { cid, priority } of present) if (priority === PRIORITY.own) await this.markOwn(cid);
+      if (isKnown) await this.age([...(await this.current()).order.worseThan(PRIORITY.rest)]);
+      for (const { cid } of (await this.current()).own()) await this.markOwn(cid);
     });
   }
 
-  /**
-   * Records since when each block has been unreferenced, and deletes the blocks whose grace period has ended. Returns
-   * the number of deleted blocks.
-   */
-  private async age(unwanted: readonly string[]): Promise<number> {
+  /** Records since when each block has been unreferenced, and deletes the blocks whose grace period has ended. */
+  private async age(unwanted: readonly string[]): Promise<void> {
     const now = this.clock.now();
     const text = (await this.store.bucket.get(UNWANTED))?.toString() ?? "";
     const before = new Map(text.split("\n").map((line) => line.split(" ") as [string, string]));
@@ -143,16 +112,19 @@ export class Space {
     await this.store.delete(ended);
     const lines = unwanted.flatMap((cid) => (this.store.sizes.has(cid) ? [`${cid} ${since(cid)}`] : [])).join("\n");
     if (lines !== text) await this.store.bucket.put(UNWANTED, Buffer.from(lines));
-    return ended.length;
   }
 
   private async fitsDisk(bytes: number): Promise<boolean> {
     return this.disk === undefined || this.disk.allows(bytes);
   }
 
+  private async readMarks(): Promise<void> {
+    for (const { name } of await this.store.bucket.list("own")) this.planned.mark(name);
+  }
+
   private async markOwn(cid: string): Promise<void> {
-    if (!this.own.has(cid)) await this.store.bucket.put(`own/${cid}`, new Uint8Array());
-    this.own.add(cid);
+    if (!this.planned.isMarked(cid)) await this.store.bucket.put(`own/${cid}`, new Uint8Array());
+    this.planned.mark(cid);
   }
 
   /**
@@ -160,11 +132,13 @@ export class Space {
    * than `priority` are considered.
    */
   private async worse(priority: number, bytes: number, spared: { has(cid: string): boolean } = new Set()) {
+    // Another site that shares the bucket may have marked a file as its owner's since the last listing.
+    if (bytes > 0) await this.readMarks();
     const plan = await this.current();
     const victims = [] as string[];
     let left = bytes;
-    for (const cid of plan.victims) {
-      if (left <= 0 || (plan.priorities.get(cid) ?? PRIORITY.unwanted) <= priority) break;
+    for (const cid of plan.order.worseThan(priority)) {
+      if (left <= 0) break;
       const size = this.store.sizes.get(cid);
       if (size === undefined || spared.has(cid)) continue;
       victims.push(cid);
@@ -173,48 +147,8 @@ export class Space {
     return { victims, isEnough: left <= 0 };
   }
 
-  private current(): Promise<Plan> {
-    this.planned ??= this.makePlan().catch((error: unknown): never => {
-      this.replan();
-      throw error;
-    });
+  private async current(): Promise<Plan> {
+    await this.planned.update();
     return this.planned;
-  }
-
-  private async makePlan(): Promise<Plan> {
-    const { store, bans } = this;
-    await store.used();
-    for (const { name } of await store.bucket.list("own")) this.own.add(name);
-    const { wants, banned } = await this.named();
-    const present = [] as Want[];
-    const missing = [] as Want[];
-    const priorities = new Map<string, number>();
-    const hold = (blocks: readonly string[], priority: number): void => {
-      for (const cid of blocks) if (!priorities.has(cid)) priorities.set(cid, priority);
-    };
-    // Bans from the indexer are unverified, so only the operator's denylist deletes the owner's files.
-    for (const cid of this.own) if (!bans.isDenied(cid)) hold((await store.find(cid)).blocks, PRIORITY.own);
-    const seen = new Set<string>();
-    for (const want of wants.toSorted((a, b) => a.priority - b.priority)) {
-      const key = keyOf(want);
-      if (bans.has(want.cid) || seen.has(key)) continue;
-      seen.add(key);
-      const { blocks, size } = await store.find(want.cid);
-      if (size === undefined) missing.push(want);
-      if (size === undefined || !hasSize(want, size)) continue;
-      present.push(want);
-      hold(blocks, want.priority);
-    }
-    const lawful = new Set(present.map(({ cid }) => cid));
-    bans.withhold(banned.filter((cid) => this.own.has(cid) && !lawful.has(cid)));
-    const condemned: string[] = [];
-    for (const cid of [...banned, ...bans.files()]) {
-      condemned.push(
-        ...(await store.find(cid)).blocks.filter((block) => store.sizes.has(block) && !priorities.has(block)),
-      );
-    }
-    const priorityOf = (cid: string): number => priorities.get(cid) ?? PRIORITY.unwanted;
-    const victims = [...store.sizes.keys()].sort((a, b) => priorityOf(b) - priorityOf(a));
-    return { present, missing, priorities, victims, condemned };
   }
 }

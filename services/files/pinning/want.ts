@@ -16,6 +16,14 @@ export interface Want extends FileId {
   readonly namedBy: NamedBy;
 }
 
+/** The files that a parcel, a creation, an account or the games reference. */
+export interface Named {
+  /** The files to store. */
+  readonly wants: readonly Want[];
+  /** The CIDs that a banned parcel or creation references, in the order in which they are to be deleted. */
+  readonly banned: readonly string[];
+}
+
 /** Returns a key that includes the size, because untrusted parties can reference the same CID with different sizes. */
 export const keyOf = ({ cid, size, isLimit = false }: Want): string => `${cid} ${size} ${isLimit}`;
 

@@ -9,7 +9,7 @@ import type { FileStore } from "../store/fileStore";
 import { blocked, placeOf, type Bans } from "./bans";
 import type { Catalog } from "./catalog";
 import type { CreationRow } from "./sources";
-import { PRIORITY, wantOf, type Want } from "./want";
+import { PRIORITY, wantOf, type Named, type Want } from "./want";
 
 /** Maximum total size of the scenes and metadata files that are cached in parsed form. */
 const CACHED_BYTES = 32_000_000;
@@ -35,23 +35,15 @@ export class WorldFiles {
     private readonly owner: string | undefined,
   ) {}
 
-  /**
-   * Returns the files to store for everything that is not banned, and the CIDs that banned parcels and creations
-   * reference.
-   */
-  async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
-    const wants: (readonly Want[])[] = [];
-    const banned: (readonly Want[])[] = [];
-    const { parcels, creations, listings } = this.catalog;
-    for (const parcel of parcels.values()) {
-      (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
-    }
-    for (const creation of creations.values()) {
-      (this.isBanned(creation) ? banned : wants).push(await this.ofCreation(creation));
-    }
-    for (const account of listings.keys()) wants.push(this.ofAccount(account));
+  /** Returns the files that the catalog has for a parcel, a creation or an account. */
+  async named(namer: Exclude<NamedBy, { game: number }>): Promise<Named> {
+    if ("account" in namer) return { wants: this.ofAccount(namer.account), banned: [] };
+    const parcel = "parcel" in namer ? this.catalog.parcels.get(namer.parcel.join()) : undefined;
+    const creation = "creation" in namer ? this.catalog.creations.get(`${namer.creation}`) : undefined;
+    const wants = parcel ? await this.ofParcel(parcel) : creation ? await this.ofCreation(creation) : [];
+    const isBanned = parcel ? this.bans.hasParcel(parcel) : creation !== undefined && this.isBanned(creation);
     // Delete a scene after its models, because an interrupted deletion needs the scene to find them again.
-    return { wants: wants.flat(), banned: banned.flatMap((each) => each.map(({ cid }) => cid).reverse()) };
+    return isBanned ? { wants: [], banned: wants.map(({ cid }) => cid).reverse() } : { wants, banned: [] };
   }
 
   /**

@@ -2,10 +2,12 @@ import { randomUUID } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";
 import { mkdir, readFile, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { full, type Bucket } from "./bucket";
+import { full, type Bucket, type StoredObject } from "./bucket";
 
 /** The subfolder for objects that are still being written. */
 export const PARTIALS = "partial";
+/** How many files a listing examines together. Requests wait for the same threads. */
+const STATS_AT_ONCE = 128;
 
 function absent(error: NodeJS.ErrnoException): undefined {
   if (error.code !== "ENOENT") throw error;
@@ -21,11 +23,16 @@ export function diskBucket(root: string): Bucket {
   mkdirSync(partials, { recursive: true });
   return {
     async list(folder) {
-      const found = ((await readdir(join(root, folder)).catch(absent)) ?? []).map(async (name) => {
+      const names = (await readdir(join(root, folder)).catch(absent)) ?? [];
+      const describe = async (name: string): Promise<StoredObject[]> => {
         const file = await stat(join(root, folder, name)).catch(absent);
         return file === undefined ? [] : [{ name, size: file.size, writtenAt: file.mtimeMs }];
-      });
-      return (await Promise.all(found)).flat();
+      };
+      const found: StoredObject[] = [];
+      for (let at = 0; at < names.length; at += STATS_AT_ONCE) {
+        found.push(...(await Promise.all(names.slice(at, at + STATS_AT_ONCE).map(describe))).flat());
+      }
+      return found;
     },
     sizeOf: async (path) => (await stat(join(root, path)).catch(absent))?.size,
     get: (path) => readFile(join(root, path)).catch(absent),

@@ -1,45 +1,54 @@
 import { createHash } from "node:crypto";
 import { spaceOf } from "../../../protocol/api/fileServerApi";
 import { digestOf, isRoot, leavesOf, type Block, type FileId } from "../../../protocol/files/cid";
+import { inSlices } from "../../../runtime/async/timeSlices";
 import { notFound, type HttpError } from "../../../runtime/http/httpError";
-import type { Clock } from "../../../runtime/ports";
-import type { Bucket } from "./bucket";
-
-/**
- * Time for which a listing of the bucket is cached. It has to be refreshed because other sites may write to the same
- * bucket.
- */
-const LIST_MS = 60_000;
+import type { Bucket, StoredObject } from "./bucket";
 
 export const missing = (cid: string): HttpError => notFound("UNKNOWN", `This file server does not have ${cid}.`);
 
 /** Stores files in a bucket as content-addressed blocks. A file exists once all of its blocks do. */
 export class FileStore {
-  private known = new Map<string, number>();
+  private readonly known = new Map<string, number>();
   private readonly roots = new Map<string, readonly string[]>();
   private bytes = 0;
-  private listedAt = -Infinity;
+  /** The blocks that this process has written or deleted since the running listing began. */
+  private touched: Set<string> | undefined;
 
+  /** @param onChange Called when a block turns out to be stored, or to be gone. */
   constructor(
     readonly bucket: Bucket,
-    private readonly clock: Pick<Clock, "monotonic">,
+    private readonly onChange?: (cid: string) => void,
   ) {}
 
-  /** Size of each block that this process knows of, the oldest first. */
+  /** Size of each block that this process knows of. */
   get sizes(): ReadonlyMap<string, number> {
     return this.known;
   }
 
-  /** Returns the number of bytes of storage that all blocks use. */
-  async used(): Promise<number> {
-    if (this.clock.monotonic() - this.listedAt >= LIST_MS) {
-      const found = (await this.bucket.list("blocks")).toSorted((a, b) => a.writtenAt - b.writtenAt);
-      this.known = new Map();
-      this.bytes = 0;
-      this.listedAt = this.clock.monotonic();
-      for (const { name, size } of found) this.note(name, size);
-    }
+  /** The number of bytes of storage that those blocks use. */
+  get used(): number {
     return this.bytes;
+  }
+
+  /** Lists the bucket, and notes new blocks in the order in which they were written. */
+  async relist(): Promise<void> {
+    const touched = new Set<string>();
+    this.touched = touched;
+    try {
+      const found = await this.bucket.list("blocks");
+      const listed = new Set<string>();
+      const unknown: StoredObject[] = [];
+      await inSlices(found, (block) => {
+        listed.add(block.name);
+        if (this.known.get(block.name) !== block.size) unknown.push(block);
+      });
+      unknown.sort((one, other) => one.writtenAt - other.writtenAt);
+      await inSlices(unknown, ({ name, size }) => touched.has(name) || this.note(name, size));
+      await inSlices(this.known.keys(), (cid) => listed.has(cid) || touched.has(cid) || this.note(cid, undefined));
+    } finally {
+      this.touched = undefined;
+    }
   }
 
   /** Returns a block's size, or undefined if the block is not stored. */
@@ -113,6 +122,8 @@ export class FileStore {
   private note(cid: string, size: number | undefined): void {
     const before = this.known.get(cid);
     this.bytes += (size === undefined ? 0 : spaceOf(size)) - (before === undefined ? 0 : spaceOf(before));
+    this.touched?.add(cid);
+    if (size !== before) this.onChange?.(cid);
     if (size !== undefined) return void this.known.set(cid, size);
     this.known.delete(cid);
     this.roots.delete(cid);

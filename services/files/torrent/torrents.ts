@@ -35,7 +35,11 @@ const sha1 = (bytes: Uint8Array): Buffer => createHash("sha1").update(bytes).dig
 /** Computes the torrents of a store's files. */
 export class Torrents {
   /** CID of each seeded torrent, by info hash. */
-  private seeded = new Map<string, string>();
+  private readonly seeded = new Map<string, string>();
+  /** Info hash of each seeded torrent, by CID. */
+  private readonly hashes = new Map<string, string>();
+  /** The files to seed whose info hash is not known yet. */
+  private readonly waiting = new Set<string>();
   private readonly computed = new LRUCache<string, Torrent, readonly FileId[]>({
     max: CACHED,
     ignoreFetchAbort: true,
@@ -62,17 +66,25 @@ export class Torrents {
     return cid === undefined ? undefined : this.of(cid);
   }
 
-  /**
-   * Replaces the set of seeded files, which `byHash` can look up. Each newly added file is read to compute its info
-   * hash.
-   */
-  async seed(cids: readonly string[], signal: AbortSignal): Promise<void> {
-    const wanted = new Set(cids);
-    this.seeded = new Map([...this.seeded].filter(([, cid]) => wanted.delete(cid)));
-    for (const cid of wanted) {
+  /** Adds a file to those that `byHash` finds after the next {@link seed}, or removes it at once. */
+  offer(cid: string, isOffered: boolean): void {
+    if (isOffered) {
+      if (!this.hashes.has(cid)) this.waiting.add(cid);
+      return;
+    }
+    this.seeded.delete(this.hashes.get(cid) ?? "");
+    this.hashes.delete(cid);
+    this.waiting.delete(cid);
+  }
+
+  /** Reads each newly offered file to compute its info hash. */
+  async seed(signal: AbortSignal): Promise<void> {
+    for (const cid of this.waiting) {
       signal.throwIfAborted();
       const torrent = await this.of(cid);
-      if (torrent !== undefined) this.seeded.set(torrent.hash, cid);
+      if (!this.waiting.delete(cid) || torrent === undefined) continue;
+      this.seeded.set(torrent.hash, cid);
+      this.hashes.set(cid, torrent.hash);
     }
   }
 

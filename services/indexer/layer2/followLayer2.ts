@@ -60,13 +60,16 @@ export async function followLayer2(
     blobProver,
     clock,
     pollMs: 2 * pollMs,
+    directory,
     store: queue,
     startBlock: BigInt(contracts.Rollup.block),
     storage: await notAheadOf(store, file),
     // No peers, because syncing from a peer's snapshot would skip transactions.
     peers: () => [],
-    emit: (event) =>
-      event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "failed to read layer 2"),
+    emit(event) {
+      if (event.kind === "failed") log.warn({ part: event.part, error: event.error }, "failed to read layer 2");
+      if (event.kind === "catching_up") log.info(event, "catching up with layer 2");
+    },
     async beforeBatch(batch, replica, signal) {
       while (disk.paused !== "nothing") {
         signal.throwIfAborted();

@@ -1,73 +1,29 @@
 import { createHmac, randomBytes } from "node:crypto";
-import { sql, type ExpressionBuilder, type Kysely } from "kysely";
+import { sql } from "kysely";
 import type { Filter } from "nostr-tools/filter";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/nostr/chat";
 import { tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
 import type { Client } from "../../../runtime/http/client";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import type { Clock } from "../../../runtime/ports";
-import { migrate, type StoreSchema } from "../../../runtime/sql/migrate";
+import { migrate } from "../../../runtime/sql/migrate";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { EventSweeper } from "./eventSweeper";
+import {
+  HASH_DIGITS,
+  NOSTR_SCHEMA,
+  countedBytes,
+  networkOf,
+  replaceEvents,
+  type Db,
+  type EventTables,
+  type Row,
+} from "./eventTables";
 
 const DAY_MS = 86_400_000;
 /** Maximum number of events returned for one filter. */
 const MAX_ROWS = 100;
-/** Length in hex digits of the hash of a network or a client. */
-const HASH_DIGITS = 16;
 
-interface Row {
-  /** Sequence number, in order of arrival. */
-  number: bigint;
-  id: string;
-  kind: bigint;
-  /** The recipient of a gift wrap (an encrypted message, NIP-59), or the author of any other event. */
-  owner: string;
-  /** Authenticated key of the connection that wrote the event. */
-  sender: string;
-  /**
-   * Keyed hashes of that connection's network and of its client, concatenated. Accounts are free and tokens are cheap,
-   * so storage is divided between networks first, and then between the clients of a network.
-   */
-  network: string;
-  /** A set's `d` tag, a profile's `i` tag, or empty. */
-  slot: string;
-  /** The `friend` tags of a friend list, or the members of a team, as JSON. */
-  marks: string;
-  created_at: bigint;
-  /** Unix milliseconds. */
-  received_at: bigint;
-  bytes: bigint;
-  json: string;
-}
-
-export interface EventTables {
-  nostr_events: Row;
-  /**
-   * Holds the last sequence number. Every write locks this row, so events are committed in the order of their numbers.
-   */
-  nostr_count: { id: bigint; number: bigint };
-}
-
-const SCHEMA = [
-  `create table if not exists nostr_events (number bigint primary key, id text not null unique, kind bigint not null,
-    owner text not null, sender text not null, network text not null, slot text not null, marks text not null,
-    created_at bigint not null, received_at bigint not null, bytes bigint not null, json text not null)`,
-  "create index if not exists nostr_events_by_owner on nostr_events (owner, kind, number)",
-  "create index if not exists nostr_events_by_time on nostr_events (owner, kind, created_at)",
-  // Only a profile's slot is unique. Every message has an empty slot, and every list of friends has the same one, so an
-  // index that included them would let a single query read them all.
-  `create index if not exists nostr_profiles_by_slot on nostr_events (slot) where kind = ${CHAT_KINDS.profile}`,
-  "create table if not exists nostr_count (id bigint primary key, number bigint not null)",
-  "insert into nostr_count values (0, 0) on conflict do nothing",
-];
-
-export const NOSTR_SCHEMA: StoreSchema = {
-  title: "The chat database",
-  versionTable: "nostr_schema_version",
-  migrations: [{ name: "1.0", statements: SCHEMA }],
-};
-
-type Db = Kysely<EventTables>;
 /**
  * A NIP-01 filter with an optional `before` cursor. If `before` is set, events are paged by order of arrival instead of
  * by timestamp.
@@ -93,11 +49,14 @@ const IS_PROFILE = sql<boolean>`kind = ${sql.lit(CHAT_KINDS.profile)}`;
 export class EventStore {
   /** Secret key for hashing IP addresses. It is never stored, so the database does not reveal any address. */
   private readonly salt = randomBytes(32);
+  private readonly sweeper: EventSweeper;
 
   private constructor(
     private readonly db: Db,
     private readonly clock: Pick<Clock, "now">,
-  ) {}
+  ) {
+    this.sweeper = new EventSweeper(db);
+  }
 
   static async open(engine: SqlEngine<EventTables>, clock: Pick<Clock, "now">): Promise<EventStore> {
     await migrate(engine, NOSTR_SCHEMA);
@@ -220,7 +179,7 @@ export class EventStore {
       if (await tx.selectFrom("nostr_events").select("id").where("id", "=", row.id).executeTakeFirst()) return "known";
       const outdated = await (row.kind === WRAP ? this.crowdedOut(tx, row) : replacedBy(tx, row));
       if (typeof outdated === "string") return outdated;
-      if (outdated.length > 0) await tx.deleteFrom("nostr_events").where("number", "in", outdated).execute();
+      await replaceEvents(tx, outdated, countedBytes(row));
       await tx
         .insertInto("nostr_events")
         .values({ ...row, number })
@@ -229,33 +188,9 @@ export class EventStore {
     });
   }
 
-  /**
-   * Deletes expired events. If the remaining events that can expire exceed `maxBytes`, it then deletes those of the
-   * largest client in the largest network, again and again, until the rest fits.
-   */
-  async sweep(maxBytes: number): Promise<void> {
-    const expiring = this.db.deleteFrom("nostr_events").where(canExpire);
-    await expiring.where("received_at", "<=", this.expiry()).execute();
-    const clients = await this.db
-      .selectFrom("nostr_events")
-      .select(["network", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
-      .where(canExpire)
-      .groupBy("network")
-      .orderBy("sum")
-      .execute();
-    // A client's rank is the size that its network has once all of its larger clients are deleted.
-    const sizes = new Map<string, bigint>();
-    const ranked = clients.map((client) => {
-      const rank = (sizes.get(networkOf(client)) ?? 0n) + client.sum;
-      sizes.set(networkOf(client), rank);
-      return { ...client, rank };
-    });
-    let excess = clients.reduce((all, { sum }) => all + sum, 0n) - BigInt(maxBytes);
-    for (const { network, sum } of ranked.sort((a, b) => Number(b.rank - a.rank))) {
-      if (excess <= 0n) break;
-      await expiring.where("network", "=", network).execute();
-      excess -= sum;
-    }
+  /** See {@link EventSweeper.sweep}. */
+  sweep(maxBytes: number): Promise<void> {
+    return this.sweeper.sweep(this.expiry(), BigInt(maxBytes));
   }
 
   private hash(text: string): string {
@@ -299,7 +234,6 @@ export class EventStore {
   }
 }
 
-const networkOf = ({ network }: Pick<Row, "network">): string => network.slice(0, HASH_DIGITS);
 const slotsOf = (kind: number, filter: EventFilter) => filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
 const orderOf = ({ before }: EventFilter) => (before === undefined ? "created_at" : "number");
 
@@ -315,13 +249,6 @@ const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
   bytes: Buffer.byteLength(json),
   event: JSON.parse(json) as NostrEvent,
 });
-
-/** Matches the rows that expire, which are messages and the lists of a key that no longer has a profile. */
-const canExpire = (is: ExpressionBuilder<EventTables, "nostr_events">) =>
-  is("kind", "=", WRAP).or(
-    sql<boolean>`not exists (select 1 from nostr_events as profile
-      where profile.owner = nostr_events.owner and profile.kind = ${PROFILE})`,
-  );
 
 async function marksOf(db: Db, keys: readonly string[]): Promise<ReadonlyMap<string, string>> {
   if (keys.length === 0) return new Map();

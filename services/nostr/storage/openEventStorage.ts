@@ -4,7 +4,8 @@ import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { StorageConfig } from "../nostrConfig";
 import { EventStorage, type EventStorageDeps } from "./eventStorage";
-import { EventStore, type EventTables } from "./eventStore";
+import { EventStore } from "./eventStore";
+import type { EventTables } from "./eventTables";
 
 const SWEEP_MS = 3_600_000;
 

@@ -3,6 +3,7 @@ import { looksLikeAddress, looksLikeFormula, looksLikeNumber, quoted } from "./c
 import { contradicts, headingKey, suggests, type Role } from "./headings";
 import { PENDING_HEADING } from "./holderExport";
 import { ListError, listError, type BadLine } from "./listError";
+import { FIRST_ROWS, type Sample } from "./sample";
 import type { Table } from "./table";
 
 /** The positions of the two columns that are used, starting at 0. */
@@ -17,6 +18,8 @@ export interface ColumnChoice {
   readonly maySplitAmounts: boolean;
 }
 
+const MAX_LISTED = 20;
+
 const ROLES = {
   account: { noun: "recipients", isValue: looksLikeAddress },
   amount: { noun: "amounts", isValue: looksLikeNumber },
@@ -28,22 +31,23 @@ export function columnName({ headings }: Table, at: number): string {
   return heading ? `${at + 1} (${quoted(heading)})` : `${at + 1}`;
 }
 
-const firstLine = ({ headings, rows }: Table): number => (headings ?? rows[0])?.line ?? 1;
+const firstLine = ({ headings, rows }: Sample): number => (headings ?? rows[0])?.line ?? 1;
 
-function positionsOf({ headings, rows }: Table): readonly number[] {
+function positionsOf({ headings, rows }: Sample): readonly number[] {
   const width = rows.reduce((max, { cells }) => Math.max(max, cells.length), headings?.cells.length ?? 0);
   return Array.from({ length: width }, (_, at) => at);
 }
 
-function listed(table: Table, positions: readonly number[]): string {
+function listed(table: Sample, positions: readonly number[]): string {
   const describe = (at: number): string => {
     const example = table.rows.find(({ cells }) => cells[at])?.cells[at];
     return `\n    column ${columnName(table, at)}, ${example === undefined ? "empty" : `such as ${quoted(example)}`}`;
   };
-  return positions.map(describe).join("");
+  const more = positions.length > MAX_LISTED ? `\n    and ${positions.length - MAX_LISTED} more` : "";
+  return positions.slice(0, MAX_LISTED).map(describe).join("") + more;
 }
 
-function namedColumn(table: Table, role: Role, name: string): number | BadLine {
+function namedColumn(table: Sample, role: Role, name: string): number | BadLine {
   const key = headingKey(cleanText(name));
   const positions = positionsOf(table);
   const isNamed = (at: number): boolean => key === `${at + 1}` || key === headingKey(table.headings?.cells[at] ?? "");
@@ -55,7 +59,7 @@ function namedColumn(table: Table, role: Role, name: string): number | BadLine {
 }
 
 /** Returns the columns that could have a role, by their values or by their headings. */
-function candidatesFor(table: Table, role: Role, excluded: readonly number[]): readonly number[] {
+function candidatesFor(table: Sample, role: Role, excluded: readonly number[]): readonly number[] {
   const numbers = positionsOf(table).filter((at) => table.rows.some(({ cells }) => looksLikeNumber(cells[at] ?? "")));
   const isCandidate = (at: number): boolean => {
     const heading = table.headings?.cells[at] ?? "";
@@ -71,15 +75,19 @@ function candidatesFor(table: Table, role: Role, excluded: readonly number[]): r
 }
 
 /** Returns true if a column seems to hold something else, so that it is used only if the user names it. */
-function isUnlikely({ headings, rows }: Table, role: Role, at: number): boolean {
+function isUnlikely({ headings, rows }: Sample, role: Role, at: number): boolean {
   const heading = headings?.cells[at] ?? "";
   if (contradicts(heading, role)) return true;
   if (role === "account" || suggests(heading, role)) return false;
   const start = rows[0]?.cells[at] === "0" ? 0 : 1;
-  return at === 0 && rows.length > 1 && rows.every(({ cells }, index) => cells[at] === `${start + index}`);
+  return (
+    at === 0 &&
+    rows.length > 1 &&
+    rows.slice(0, FIRST_ROWS).every(({ cells }, index) => cells[at] === `${start + index}`)
+  );
 }
 
-function onlyColumn(table: Table, role: Role, excluded: readonly number[], note: string): number | BadLine {
+function onlyColumn(table: Sample, role: Role, excluded: readonly number[], note: string): number | BadLine {
   const candidates = candidatesFor(table, role, excluded);
   const [only] = candidates;
   const { noun } = ROLES[role];
@@ -99,7 +107,7 @@ function onlyColumn(table: Table, role: Role, excluded: readonly number[], note:
 }
 
 /** Returns the columns of the recipients and the amounts. Throws unless each is named or is the only candidate. */
-export function columnsOf(table: Table, { named, ignored, maySplitAmounts }: ColumnChoice): Columns {
+export function columnsOf(table: Sample, { named, ignored, maySplitAmounts }: ColumnChoice): Columns {
   const choose = (role: Role, excluded: readonly number[], note = ""): number | BadLine => {
     const name = named[role];
     return name === undefined ? onlyColumn(table, role, excluded, note) : namedColumn(table, role, name);

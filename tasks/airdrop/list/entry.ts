@@ -1,8 +1,9 @@
+import { ZeroAddress } from "ethers";
 import { parseAddress } from "../../../protocol/input/address";
 import { parseAmount, type AmountFormat } from "../../../protocol/input/amount";
 import { InputError, tryParse } from "../../../protocol/input/inputError";
 import type { AirdropEntry } from "../../../protocol/token/airdrop";
-import { knownLoss } from "../../../sdk/receivers/receiverRule";
+import type { Keccak256 } from "../../../runtime/airdrop/airdropTree";
 import { describeLoss } from "../../../sdk/receivers/requireReceiver";
 import { mentionsAccount, quoted } from "./cells";
 import type { Columns } from "./columns";
@@ -23,13 +24,35 @@ function describeAmountError(cell: string, { code, message }: InputError, format
   return isMarkKnown ? `${start} The decimal mark of this list is "${format.decimalMark}".` : start;
 }
 
+/**
+ * Returns true for an address in lowercase or with a valid checksum (EIP-55). `parseAddress` would take several times as
+ * long, which is most of the time of a long list.
+ */
+function isClean(address: string, hash: Keccak256): boolean {
+  if (!/^0x[\da-fA-F]{40}$/.test(address)) return false;
+  const lowercase = address.toLowerCase();
+  if (address === lowercase) return true;
+  const checksum = hash(Buffer.from(lowercase.slice(2), "latin1"));
+  for (let at = 0; at < 40; at++) {
+    const digit = address.charAt(2 + at);
+    const isHigh = ((checksum[at >> 1] as number) & (at % 2 === 0 ? 0x80 : 0x08)) !== 0;
+    if (digit > "9" && digit < "a" !== isHigh) return false;
+  }
+  return true;
+}
+
 /** Returns a row's entry, or the reason why it is invalid. */
-export function entryOf({ cells }: Row, columns: Columns, format: AmountFormat): AirdropEntry | string {
+export function entryOf(
+  { cells }: Row,
+  columns: Columns,
+  format: AmountFormat,
+  hash: Keccak256,
+): AirdropEntry | string {
   const accountCell = cells[columns.account] ?? "";
-  const account = tryParse(() => parseAddress(withoutChainName(accountCell)));
+  const address = withoutChainName(accountCell);
+  const account = isClean(address, hash) ? address : tryParse(() => parseAddress(address));
   if (account instanceof InputError) return describeAccountError(accountCell, account);
-  const loss = knownLoss(account, {});
-  if (loss !== undefined) return `${describeLoss(loss)} cannot be a recipient. Delete this line.`;
+  if (account === ZeroAddress) return `${describeLoss({ reason: "zero" })} cannot be a recipient. Delete this line.`;
   const amountCell = cells[columns.amount] ?? "";
   if (amountCell.startsWith(",")) {
     return `the amount ${quoted(amountCell)} starts with a comma. Remove the comma, or write 0 before it.`;

@@ -1,3 +1,5 @@
+import { MAX_TITLES } from "./savedLines";
+
 const HEADINGS = '"HolderAddress","Balance","PendingBalanceUpdate"';
 const HOLDER = /^"0x[\da-f]{40}","[^"]*","[^"]*"$/i;
 
@@ -8,8 +10,14 @@ export const PENDING_HEADING = "PendingBalanceUpdate";
  * Returns true for a token's holders exactly as BscScan and Etherscan export them, with a point as the decimal mark. A
  * spreadsheet that saves the file again may change the mark, but it also drops the quotes around the numbers.
  */
-export function isHolderExport(lines: readonly string[]): boolean {
-  const filled = lines.map((line) => line.trim()).filter(Boolean);
-  const start = filled.indexOf(HEADINGS);
-  return start >= 0 && filled.slice(start + 1).every((line) => HOLDER.test(line));
+export function isHolderExport(lines: Iterable<string>): boolean {
+  let hasHeadings = false;
+  let count = 0;
+  for (const line of lines) {
+    const text = line.trim();
+    if (text === "") continue;
+    if (hasHeadings ? !HOLDER.test(text) : ++count > MAX_TITLES) return false;
+    hasHeadings ||= text === HEADINGS;
+  }
+  return hasHeadings;
 }

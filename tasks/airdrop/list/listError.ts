@@ -5,10 +5,13 @@ export interface BadLine {
 }
 
 const MAX_LINES = 20;
+/** A list is read no further once it has this many problems. */
+const MAX_PROBLEMS = 1_000;
 
 function describe(problems: readonly BadLine[]): string {
   const shown = problems.slice(0, MAX_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
-  const more = problems.length > MAX_LINES ? [`  and ${problems.length - MAX_LINES} more`] : [];
+  const atLeast = problems.length === MAX_PROBLEMS ? "at least " : "";
+  const more = problems.length > MAX_LINES ? [`  and ${atLeast}${problems.length - MAX_LINES} more`] : [];
   return [...shown, ...more].join("\n");
 }
 
@@ -22,3 +25,17 @@ export class ListError extends Error {
 }
 
 export const listError = (line: number, reason: string): ListError => new ListError([{ line, reason }]);
+
+/** Collects the problems of a list. */
+export class Problems {
+  private readonly found: BadLine[] = [];
+
+  /** @throws ListError once there are too many. */
+  add(problem: BadLine): void {
+    if (this.found.push(problem) === MAX_PROBLEMS) this.throwIfAny();
+  }
+
+  throwIfAny(): void {
+    if (this.found.length > 0) throw new ListError(this.found.sort((one, other) => one.line - other.line));
+  }
+}

@@ -2,7 +2,7 @@ import { parseAddress } from "../../../protocol/input/address";
 import { InputError, tryParse } from "../../../protocol/input/inputError";
 import { quoted } from "./cells";
 import { headingKey } from "./headings";
-import { ListError, type BadLine } from "./listError";
+import { Problems, type BadLine } from "./listError";
 import type { Row } from "./rows";
 import type { Table } from "./table";
 
@@ -44,13 +44,13 @@ function tokenOf({ line, cells }: Row, keys: readonly string[]): string | BadLin
 export function safeListOf({ headings, rows }: Table): SafeList | undefined {
   const keys = headings?.cells.map(headingKey) ?? [];
   if (!keys.includes("receiver") || !keys.includes(headingKey("token_address"))) return undefined;
-  const problems: BadLine[] = [];
+  const problems = new Problems();
   let first: { readonly token: string; readonly line: number } | undefined;
   // A row without a receiver, such as a total, is reported when the entries are read.
-  for (const row of rows.filter(({ cells }) => cells[keys.indexOf("receiver")])) {
+  for (const row of Iterator.from(rows).filter(({ cells }) => cells[keys.indexOf("receiver")])) {
     const token = tokenOf(row, keys);
     if (typeof token !== "string") {
-      problems.push(token);
+      problems.add(token);
       continue;
     }
     first ??= { token, line: row.line };
@@ -58,8 +58,8 @@ export function safeListOf({ headings, rows }: Table): SafeList | undefined {
     const reason =
       `the list mixes tokens: this row sends ${token}, and line ${first.line} sends ${first.token}. An airdrop pays ` +
       "only COS, so remove the other rows.";
-    problems.push({ line: row.line, reason });
+    problems.add({ line: row.line, reason });
   }
-  if (problems.length > 0) throw new ListError(problems);
+  problems.throwIfAny();
   return { token: first?.token, tokenColumns: keys.flatMap((key, at) => (TOKEN_HEADINGS.includes(key) ? [at] : [])) };
 }

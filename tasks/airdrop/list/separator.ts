@@ -1,3 +1,5 @@
+import { MAX_TITLES } from "./savedLines";
+
 /** In the order in which they win a tie. Chinese keyboards type the full-width ones. */
 const SEPARATORS = [",", ";", "\t", "|", "，", "；", " "] as const;
 
@@ -24,7 +26,11 @@ function separatorIn(line: string): string | undefined {
  * Returns the one separator of a list. It is taken from beside the addresses, because titles, notes and amounts may
  * contain any of the others.
  */
-export function separatorOf(lines: readonly string[]): string {
+export function separatorOf(all: Iterable<string>): string {
+  const lines = Iterator.from(all)
+    .filter((line, at) => at === 0 || line !== "")
+    .take(MAX_TITLES + SAMPLE_LINES)
+    .toArray();
   const declared = DECLARATION.exec(lines[0] ?? "")?.[1];
   if (declared !== undefined) return declared;
   const seen = lines

@@ -17,22 +17,22 @@ export class SplitAmounts {
     private readonly table: Table,
     private readonly separator: string,
   ) {
-    const rows = table.rows.filter(({ cells }) => cells.some(looksLikeAddress));
-    const width = (table.headings ?? rows[0])?.cells.length;
     this.arePossible = /[,， ]/.test(separator);
-    this.isRegular = rows.every(({ cells }) => cells.length === width);
-    for (const { cells } of rows) {
-      for (const [at, cell] of cells.entries()) {
-        const isGap = cell === "" && !this.hasHeading(at);
-        if (isGap || (cell !== "" && !looksLikeNumber(cell))) this.otherColumns.add(at);
-      }
+    const widths = new Set(table.headings === undefined ? [] : [table.headings.cells.length]);
+    for (const { cells } of this.arePossible ? table.rows : []) {
+      if (!cells.some(looksLikeAddress)) continue;
+      widths.add(cells.length);
+      cells.forEach((cell, at) => {
+        if (this.otherColumns.has(at)) return;
+        if (cell === "" ? !this.hasHeading(at) : !looksLikeNumber(cell)) this.otherColumns.add(at);
+      });
     }
+    this.isRegular = widths.size <= 1;
   }
 
   /** Returns why a row cannot be read, whichever column has the amounts. */
   inRow(row: Row): string | undefined {
-    const isStray = (at: number): boolean => this.table.headings !== undefined && !this.hasHeading(at);
-    const at = row.cells.findIndex((_, each) => (!this.isRegular || isStray(each + 1)) && this.canJoin(row, each));
+    const at = row.cells.findIndex((_, each) => (!this.isRegular || this.isStray(each + 1)) && this.canJoin(row, each));
     return at < 0 ? undefined : this.describe(row, at);
   }
 
@@ -43,6 +43,10 @@ export class SplitAmounts {
     // The next word may be a unit, as in `5 million`.
     const isUnit = this.separator === " " && !this.hasHeading(at + 1) && /^(?!cos$)\D/i.test(next);
     return isTail || isUnit ? this.describe(row, at) : undefined;
+  }
+
+  private isStray(at: number): boolean {
+    return this.table.headings !== undefined && !this.hasHeading(at);
   }
 
   private hasHeading(at: number): boolean {

@@ -1,15 +1,17 @@
 import { InputError, tryParse } from "../../../protocol/input/inputError";
+import { formatLimit } from "../../../protocol/input/limits";
 import { requireDecoded } from "../../../protocol/input/text";
 import { looksLikeAddress, looksLikeNumber, looksUnfinished, mentionsAccount } from "./cells";
 import { suggests } from "./headings";
 import { listError, type ListError } from "./listError";
 import type { Row } from "./rows";
+import { MAX_TITLES } from "./savedLines";
 
 /** The parts of a list. Every one of its rows must be a recipient. */
 export interface Table {
   readonly titles: readonly Row[];
   readonly headings: Row | undefined;
-  readonly rows: readonly Row[];
+  readonly rows: Iterable<Row>;
 }
 
 const hasAddress = ({ cells }: Row): boolean => cells.some(looksLikeAddress);
@@ -63,11 +65,13 @@ function noRecipients(rows: readonly Row[]): ListError {
     undecoded instanceof InputError
       ? `It must be a CSV file, and ${undecoded.message}`
       : "Each line needs an address (0x and 40 hex digits) and an amount, in separate cells.";
-  return listError(rows[0]?.line ?? 1, `the list has no entries. ${advice}`);
+  const where = rows.length === MAX_TITLES ? ` in its first ${formatLimit(MAX_TITLES)} rows` : "";
+  return listError(rows[0]?.line ?? 1, `the list has no entries${where}. ${advice}`);
 }
 
 /** Finds the headings and the rows of recipients. Only what is above both of them is skipped as a title. */
-export function tableOf(rows: readonly Row[], separator: string): Table {
+export function tableOf(all: Iterable<Row>, separator: string): Table {
+  const rows = Iterator.from(all).take(MAX_TITLES).toArray();
   const isComplete = (row: Row): boolean => hasAddress(row) && row.cells.some(looksLikeNumber);
   const first = rows.find(isComplete) ?? rows.find(hasAddress);
   if (first === undefined) throw noRecipients(rows);
@@ -77,5 +81,5 @@ export function tableOf(rows: readonly Row[], separator: string): Table {
     headings === undefined ? mayBeRecipient(row, first) : row.line > headings.line || isMisplacedRecipient(row);
   const start = rows.findIndex((row) => row === first || isRecipient(row));
   const titles = rows.slice(0, start).filter((row) => row !== headings);
-  return { titles, headings, rows: rows.slice(start) };
+  return { titles, headings, rows: { [Symbol.iterator]: () => Iterator.from(all).drop(start) } };
 }

@@ -1,7 +1,7 @@
 import { looksLikeAddress, quoted } from "./cells";
 import { columnName, type Columns } from "./columns";
 import { suggests, wordsOf } from "./headings";
-import { ListError, listError, type BadLine } from "./listError";
+import { Problems, listError } from "./listError";
 import type { Table } from "./table";
 
 /** The units in which a list can state its amounts. */
@@ -89,7 +89,7 @@ function statesOtherUnit(cell: string, heading: string, unit: Unit): boolean {
  */
 export function requireUnitInRows({ headings, rows }: Table, columns: Columns, unit: Unit): string | undefined {
   const words = headings?.cells.map(wordsOf) ?? [];
-  const problems: BadLine[] = [];
+  const problems = new Problems();
   let token: string | undefined;
   for (const { line, cells } of rows) {
     for (const [at, cell] of cells.entries()) {
@@ -98,13 +98,13 @@ export function requireUnitInRows({ headings, rows }: Table, columns: Columns, u
       if (TOKEN_HEADING.test(heading) && looksLikeAddress(cell)) {
         token ??= cell;
         if (cell.toLowerCase() === token.toLowerCase()) continue;
-        problems.push({ line, reason: "the list mixes tokens. An airdrop pays only COS, so remove the other rows." });
+        problems.add({ line, reason: "the list mixes tokens. An airdrop pays only COS, so remove the other rows." });
       } else if (statesOtherUnit(cell, heading, unit)) {
         const remedy = "Correct or remove the row, or delete the column if it is not about the amounts.";
-        problems.push({ line, reason: mismatch(quoted(cell), cell.toLowerCase(), unit, remedy) });
+        problems.add({ line, reason: mismatch(quoted(cell), cell.toLowerCase(), unit, remedy) });
       }
     }
   }
-  if (problems.length > 0) throw new ListError(problems);
+  problems.throwIfAny();
   return token;
 }

@@ -1,6 +1,6 @@
-import { sha256 } from "ethers";
 import { MUTUAL } from "../../../protocol/abi/mutual";
-import { fileAt, parseId } from "../../parseValues";
+import { hashAt } from "../../inputFile";
+import { parseId } from "../../parseValues";
 import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { submit, eventIn } from "../../transactions/submit";
@@ -24,7 +24,7 @@ clubTask("cover:claim", "Opens a claim for a loss in a mutual cover club", "clai
     const session = await openSession(hre, args);
     const { mutual, call, id, club, unit } = await openClub(session, args.club);
     const asked = unit.parse("amount", args.amount);
-    const document = sha256(await fileAt("document", args.document));
+    const document = hashAt("document", args.document);
     if (asked > club.cap) {
       throw new TaskError(`--amount ${args.amount}: the amount exceeds the club's cap of ${unit.show(club.cap)}.`);
     }
@@ -42,7 +42,7 @@ clubTask("cover:vote", "Votes on the amount that each member should pay for a cl
   .setAction(async (args: ClubArgs<"claim" | "amount"> & { readonly document?: string }, hre) => {
     const session = await openSession(hre, args);
     const { call, unit, claimId, claim } = await openClaim(session, args);
-    if (args.document !== undefined && sha256(await fileAt("document", args.document)) !== claim.document) {
+    if (args.document !== undefined && hashAt("document", args.document) !== claim.document) {
       throw new TaskError(
         `--document ${args.document}: this is not the document of claim ${claimId}, because its hash differs. ` +
           "No vote was sent.",

@@ -6,8 +6,8 @@ import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHo
 import { parseDistribution, type Distribution } from "../../../protocol/apps/distribution/distributionFile";
 import { decodeText } from "../../../protocol/input/decodeText";
 import { formatTime } from "../../explain";
+import { fileAt } from "../../inputFile";
 import { openDeployment } from "../../openDeployment";
-import { fileAt } from "../../parseValues";
 import type { SupplyPlanReader } from "../../qsc/supplyPlan";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
@@ -34,22 +34,23 @@ export const readSupplyPlan: SupplyPlanReader = async (session, file, decimals) 
 export async function readDistribution(session: Session, file: string, decimals: bigint): Promise<Distribution> {
   const now = Number(await session.time());
   const rules = new AccountRules(ZeroAddress, session.live);
-  try {
-    const text = decodeText(await fileAt("allocations", file));
-    const { supply, allocations } = parseDistribution(text, Number(decimals), now);
-    const resolved: Allocation[] = [];
-    for (const row of allocations) {
-      const key = `allocations ${file}: ${row.label}: to`;
-      const beneficiary = await receiverOf(session, key, row.beneficiary, { payment: "token" });
-      rules.require(row.label, beneficiary);
-      resolved.push({ ...row, beneficiary });
+  const text = decodeText(fileAt("allocations", file, "document"));
+  const explained = <Value>(check: () => Value): Value => {
+    try {
+      return check();
+    } catch (cause) {
+      throw new TaskError(`--allocations ${file}: ${(cause as Error).message}`, cause);
     }
-    return { supply, allocations: resolved };
-  } catch (cause) {
-    throw cause instanceof TaskError
-      ? cause
-      : new TaskError(`--allocations ${file}: ${(cause as Error).message}`, cause);
+  };
+  const { supply, allocations } = explained(() => parseDistribution(text, Number(decimals), now));
+  const resolved: Allocation[] = [];
+  for (const row of allocations) {
+    const key = `allocations ${file}: ${row.label}: to`;
+    const beneficiary = await receiverOf(session, key, row.beneficiary, { payment: "token" });
+    explained(() => rules.require(row.label, beneficiary));
+    resolved.push({ ...row, beneficiary });
   }
+  return { supply, allocations: resolved };
 }
 
 /**

@@ -1,8 +1,8 @@
-import { sha256 } from "ethers";
 import { task } from "hardhat/config";
 import { SCHEMAS, encodeRevoke, needsConsent } from "../../../protocol/apps/eas/attestations";
 import { SALTED_ENDING } from "../../../protocol/apps/eas/saltedFile";
-import { parseTime, fileAt } from "../../parseValues";
+import { hashAt } from "../../inputFile";
+import { parseTime } from "../../parseValues";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
@@ -57,7 +57,7 @@ withCommonParams(task("eas:consent", "Allows sites to show a credit or identity 
     if (!needsConsent(kind) || subject !== address.toLowerCase()) {
       throw new TaskError(`--uid ${uid}: this is not a credit or identity attestation about ${address}.`);
     }
-    if (sha256(await fileAt("file", args.file)) !== document) {
+    if (hashAt("file", args.file) !== document) {
       throw new TaskError(
         `--file ${args.file}: the file does not match the attestation's hash. Ask ${writer} for the salted copy.`,
       );

@@ -1,4 +1,3 @@
-import { sha256 } from "ethers";
 import { task } from "hardhat/config";
 import {
   ATTESTATION_KINDS,
@@ -8,7 +7,8 @@ import {
   type AttestationContent,
 } from "../../../protocol/apps/eas/attestations";
 import type { EasReader } from "../../../sdk/eas/easReader";
-import { parseTime, fileAt } from "../../parseValues";
+import { hashAt } from "../../inputFile";
+import { parseTime } from "../../parseValues";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
@@ -51,7 +51,7 @@ withCommonParams(task("eas:trace", "Permanently adds a step to the supply chain 
       text: tidyText(args.text),
       ...(after === undefined ? { lot: tidyText(lot ?? "") } : await placeAfter(reader, after, address)),
       subject: next === undefined ? undefined : await session.account("next", next),
-      document: file === undefined ? undefined : sha256(await fileAt("file", file)),
+      document: file === undefined ? undefined : hashAt("file", file),
     };
     const what = `Write "${content.text}" of the lot ${content.lot}; ${content.subject ?? "nobody"} can write the next step`;
     return write(session, reader, what, content);
@@ -85,7 +85,7 @@ withCommonParams(task("eas:notice", "Publishes a permanent notice as an attestat
   .setAction(async (args: NoticeArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const text = tidyText(args.text);
-    const document = sha256(await fileAt("file", args.file));
+    const document = hashAt("file", args.file);
     const validFrom = args.validFrom === undefined ? undefined : Number(parseTime("valid-from", args.validFrom));
     const content = { kind: "notice", text, document, validFrom } as const;
     return write(session, await openEas(session), `Publish the notice "${text}"`, content);

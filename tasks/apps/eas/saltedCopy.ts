@@ -1,7 +1,8 @@
+import { existsSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { hexlify, randomBytes, sha256 } from "ethers";
-import { SALTED_ENDING, salted, unsalted } from "../../../protocol/apps/eas/saltedFile";
-import { fileAt } from "../../parseValues";
+import { HEADER_BYTES, SALTED_ENDING, salted, unsalted } from "../../../protocol/apps/eas/saltedFile";
+import { fileAt } from "../../inputFile";
 import { TaskError } from "../../taskError";
 import { removeTaskFile, writeTaskFile } from "../../fileChanges";
 
@@ -23,7 +24,7 @@ const markerOf = (original: string): string => `${original}${SALTED_ENDING}.pend
  * @param purpose Identifies the attestation.
  */
 export async function saveSaltedCopy(original: string, purpose: string): Promise<SaltedCopy> {
-  const content = await fileAt("file", original);
+  const content = fileAt("file", original, "data");
   if (unsalted(content) !== undefined) return { path: original, document: sha256(content) };
   const path = original + SALTED_ENDING;
   const marker = markerOf(original);
@@ -32,8 +33,9 @@ export async function saveSaltedCopy(original: string, purpose: string): Promise
     throw new TaskError(`Cannot create the salted copy ${path}. ${advice}`, cause);
   };
 
-  const existing = await readFile(path).catch(() => undefined);
-  if (existing !== undefined) {
+  if (existsSync(path)) {
+    const existing =
+      statSync(path).size > content.length + HEADER_BYTES ? reject() : await readFile(path).catch(reject);
     const isPending = (await readFile(marker, "utf8").catch(() => undefined)) === purpose;
     const isIntact = sha256(unsalted(existing) ?? "0x") === sha256(content);
     return isPending && isIntact ? { path, document: sha256(existing) } : reject();

@@ -1,4 +1,3 @@
-import { sha256 } from "ethers";
 import { task } from "hardhat/config";
 import {
   appliesFrom,
@@ -9,7 +8,7 @@ import {
 } from "../../../protocol/apps/eas/attestations";
 import type { Examined, EasReader } from "../../../sdk/eas/easReader";
 import { formatTime } from "../../explain";
-import { fileAt } from "../../parseValues";
+import { hashAt } from "../../inputFile";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withSessionParams, type CommonArgs } from "../../taskParams";
@@ -50,7 +49,7 @@ withSessionParams(
       );
     } else if (found.trace) session.say("The site reports no other steps or forks. This was not verified on chain.");
     if (args.file === undefined) return found;
-    const hash = sha256(await fileAt("file", args.file));
+    const hash = hashAt("file", args.file);
     const match = stepsOf(shown).find(({ document }) => document === hash);
     if (match === undefined) {
       throw new TaskError(`--file ${args.file}: none of these attestations has the file's hash ${hash}.`);

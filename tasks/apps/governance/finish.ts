@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { firstBlockOf, logHistoryOf } from "../../../deploy/logHistory";
+import { firstBlockOf } from "../../../deploy/logHistory";
 import type { ProposalState } from "../../../protocol/apps/governance/proposal";
 import { importAdminTxByHash } from "../../role/importAdminTx";
 import { printStep, withSafeParam, type SafeArgs } from "../../role/print";
@@ -60,9 +60,8 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
 }
 
 /** Finds the transaction that executed a proposal, in the time between the end of its delay and its expiry. */
-async function executionOf({ provider }: Session, governed: Governed, { id }: Proposal): Promise<string> {
+async function executionOf({ history }: Session, governed: Governed, { id }: Proposal): Promise<string> {
   const { governor, accessManager, deploymentFile } = governed;
-  const history = logHistoryOf(provider);
   const eta = await governor.proposalEta(id);
   const { from } = await history.blockAt(eta, firstBlockOf(deploymentFile, "StakeGovernor"));
   const to = (await history.blockAt(eta + (await accessManager.expiration()), from)).to - 1n;

@@ -1,6 +1,6 @@
 import { MaxUint256, type FunctionFragment } from "ethers";
 import { interfaceOf, type ContractName, type ContractTypes } from "../../../deploy/contracts";
-import { firstBlockOf, logHistoryOf } from "../../../deploy/logHistory";
+import { firstBlockOf } from "../../../deploy/logHistory";
 import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
 import { contentOf, descriptionText, type ProposalCall } from "../../../protocol/apps/governance/proposal";
@@ -53,7 +53,9 @@ interface Proposals extends LogSearch {
 /** Reads proposals from the logs, which are the only place that has their calls and descriptions. */
 async function proposalsIn(session: Session, { governor }: Governed, range: SearchOptions): Promise<Proposals> {
   const topics = [governor.interface.getEvent("ProposalCreated").topicHash];
-  const search = await logHistoryOf(session.provider).search({ address: await governor.getAddress(), topics }, range);
+  const filter = { address: await governor.getAddress(), topics };
+  const { history } = session;
+  const search = await (range.to === undefined ? history.scan(filter, range) : history.search(filter, range));
   const proposals = search.logs.map(({ data }) => {
     const { calls, description, descriptionHash } = contentOf(data);
     const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
@@ -78,7 +80,7 @@ export function proposalsOf(session: Session, governed: Governed, all = false): 
   const search = withExplainedErrors(session, async () => {
     const first = firstBlockOf(governed.deploymentFile, "StakeGovernor");
     if (all) return proposalsIn(session, governed, { from: first });
-    const from = await logHistoryOf(session.provider).blockBefore(await lifetimeOf(session, governed), first);
+    const from = await session.history.blockBefore(await lifetimeOf(session, governed), first);
     return proposalsIn(session, governed, { from });
   });
   return session.waitFor("the search for proposals in the logs", search);
@@ -90,7 +92,7 @@ async function createdWith(session: Session, governed: Governed, name: string): 
     /^\d+$/.test(name) && BigInt(name) <= MaxUint256 ? await governed.governor.proposalSnapshot(name) : 0n;
   if (snapshot === 0n) return undefined;
   const created = snapshot - (await governed.governance.rules()).votingDelaySeconds;
-  const history = logHistoryOf(session.provider);
+  const { history } = session;
   const { from } = await history.blockAt(created, firstBlockOf(governed.deploymentFile, "StakeGovernor"));
   return proposalsIn(session, governed, { from, to: (await history.blockAt(created + 1n, from)).to - 1n });
 }

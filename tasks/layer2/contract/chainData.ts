@@ -1,7 +1,9 @@
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { RollupDeps } from "../../../relayer/layer2/runFollower";
 import type { Store } from "../../../relayer/store/store";
+import { failureCode } from "../../../runtime/errors";
 import { createIgnoredFolder } from "../../../sdk/store/gitIgnore";
 import { TaskError } from "../../taskError";
 import { loadDeploymentFile, openDeployment } from "../../openDeployment";
@@ -13,6 +15,7 @@ import type * as nodePeerModule from "../../../relayer/layer2/peers/nodePeer";
 import type * as ledgerCryptoModule from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type * as kzgThreadsModule from "../../../relayer/layer2/kzg/kzgThreads";
 import type * as systemClockModule from "../../../runtime/systemClock";
+import type * as replicaFileModule from "../../../relayer/layer2/replica/replicaFile";
 import { isDryRun } from "../../dryRun/dryRun";
 
 /** CLI parameters that select the RPC URLs and the rollup node from which a task reads chain data. */
@@ -27,9 +30,23 @@ export const NODE_HELP =
   "URL of a rollup node to download the latest final state from (default: re-execute from the first batch)";
 
 const POLL_MS = 500;
+/** The memory for the pages of a state that is kept in a file, in bytes. */
+const CACHE_BYTES = 256_000_000;
 
-/** Runs `use` with the dependencies needed to re-execute layer 2 from layer 1 data, and closes the store afterwards. */
-export async function withChainData<Result>(
+/** Runs `use` with the dependencies needed to re-execute layer 2 from layer 1 data, and closes them afterwards. */
+export async function withChainData<Result>(...args: Parameters<typeof openAndUse<Result>>): Promise<Result> {
+  return openAndUse(...args).catch((error: Error) => {
+    const isDamaged = [error, error.cause].some((each) => failureCode(each) === "STATE_DAMAGED");
+    if (!isDamaged) throw error;
+    const folder = folderOf(args[0]);
+    const advice = `Delete the folders in ${folder}, but not its files, and run this command again.`;
+    throw new TaskError(`The state that an earlier run saved is damaged. ${advice}`, error);
+  });
+}
+
+const folderOf = ({ hre }: Session): string => join(hre.config.paths.root, ".data", "challenges");
+
+async function openAndUse<Result>(
   session: Session,
   contracts: RollupContracts,
   args: ChainDataArgs,
@@ -45,40 +62,47 @@ export async function withChainData<Result>(
     require("../../../relayer/layer2/signatures/ledgerCrypto") as typeof ledgerCryptoModule;
   const { KzgThreads } = require("../../../relayer/layer2/kzg/kzgThreads") as typeof kzgThreadsModule;
   const { systemClock } = require("../../../runtime/systemClock") as typeof systemClockModule;
+  const { ReplicaFile } = require("../../../relayer/layer2/replica/replicaFile") as typeof replicaFileModule;
   const { chainId, live } = session;
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const endpoints = endpointsOf(session, args.rpcUrls);
   const peers = args.node === undefined ? [] : [new NodePeer(parseUrl("node", args.node))];
   const { gateway } = await openDeployment(session);
   const deploymentFile = await loadDeploymentFile(session);
-  // On a live chain, use a file so that the salt of a proof commitment survives a crash. A local chain is temporary.
-  const folder = join(session.hre.config.paths.root, ".data", "challenges");
-  const isKept = live && !isDryRun();
-  if (isKept) createIgnoredFolder(folder);
-  const store = await Stores.open({ sqlite: isKept ? join(folder, `${chainId}-${rollup}.sqlite`) : ":memory:" });
-  const blobProver = new KzgThreads(1);
-  try {
-    return await use({
-      rollup: { chainId, rollup },
-      gateway: (await gateway.getAddress()).toLowerCase(),
-      startBlock: BigInt(deploymentFile.contracts.Rollup?.block ?? 0),
-      pollMs: POLL_MS,
-      reader: new EndpointQuorum({
-        chainId,
-        endpoints,
-        quorum: Math.floor(endpoints.length / 2) + 1,
-        finality: live ? "finalized" : "latest",
-      }),
-      store,
-      crypto: await createLedgerCrypto(),
-      blobProver,
-      clock: systemClock,
-      peers: () => peers,
-    });
-  } finally {
-    await blobProver.close();
-    await store.close();
+  // On a live chain, files keep the salt of a proof commitment and the executed batches. A local chain is temporary.
+  const folder = folderOf(session);
+  const directory = live && !isDryRun() ? join(folder, `${chainId}-${rollup}`) : undefined;
+  if (directory !== undefined) {
+    createIgnoredFolder(folder);
+    mkdirSync(directory, { recursive: true });
   }
+  await using opened = new AsyncDisposableStack();
+  const store = await Stores.open({ sqlite: directory === undefined ? ":memory:" : `${directory}.sqlite` });
+  opened.defer(() => store.close());
+  const blobProver = new KzgThreads(1);
+  opened.defer(() => blobProver.close());
+  const shared = { rollup: { chainId, rollup }, crypto: await createLedgerCrypto(), clock: systemClock };
+  const keptIn = (directory: string) => {
+    const storage = new ReplicaFile({ ...shared, directory, provesFinal: true, cacheBytes: CACHE_BYTES });
+    opened.defer(() => storage.close());
+    return { directory, storage };
+  };
+  return await use({
+    ...shared,
+    ...(directory !== undefined && keptIn(directory)),
+    gateway: (await gateway.getAddress()).toLowerCase(),
+    startBlock: BigInt(deploymentFile.contracts.Rollup?.block ?? 0),
+    pollMs: POLL_MS,
+    reader: new EndpointQuorum({
+      chainId,
+      endpoints,
+      quorum: Math.floor(endpoints.length / 2) + 1,
+      finality: live ? "finalized" : "latest",
+    }),
+    store,
+    blobProver,
+    peers: () => peers,
+  });
 }
 
 function endpointsOf({ hre, network }: Session, given: string | undefined): readonly string[] {

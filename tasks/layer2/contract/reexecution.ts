@@ -49,7 +49,6 @@ const SAY_EVERY_MS = 5_000;
 export class Reexecution {
   private readonly ended = new AbortController();
   private readonly runner: RollupRunner;
-  private validUpTo = 0n;
   private transactions = 0;
   private found: InvalidSegment | undefined;
   private isProven = false;
@@ -87,6 +86,9 @@ export class Reexecution {
     switch (event.kind) {
       case "batch_applied":
         return this.applied(event.number, event.transactions);
+      case "catching_up":
+        if (event.phase === "finding") this.sayProgress(`  ${event.remaining} batches remain to be found`);
+        return;
       case "batch_invalid":
         return this.onInvalidBatch(event.proof);
       case "fraud_proven":
@@ -108,26 +110,31 @@ export class Reexecution {
       case "snapshot_rejected":
         return plan.say(`  could not load a state snapshot from ${event.source} (${oneLine(event.reason)})`);
       case "failed":
-        return this.failed(event.error, event.retryInMs !== undefined);
+        return this.failed(event.error, event.retryInMs);
       default:
         return;
     }
   }
 
   private applied(number: bigint, transactions: number): void {
-    const { upTo, latest, say } = this.plan;
-    this.validUpTo = number;
+    const { upTo, latest } = this.plan;
     this.failures = 0;
     this.transactions += transactions;
     if (upTo !== undefined && number >= upTo) return this.finish("checked");
+    this.sayProgress(`  batch ${number} of ${upTo ?? latest}, ${this.transactions} transactions`);
+  }
+
+  private sayProgress(line: string): void {
     if (performance.now() - this.saidAt < SAY_EVERY_MS) return;
     this.saidAt = performance.now();
-    say(`  batch ${number} of ${upTo ?? latest}, ${this.transactions} transactions`);
+    this.plan.say(line);
   }
 
   private onInvalidBatch(proof: InvalidSegment): void {
-    const { say, txManager, isFinal } = this.plan;
+    const { say, txManager, isFinal, upTo } = this.plan;
     const { batch, segments, hash } = proof.batch;
+    // An earlier run may have saved a state after the last batch to check.
+    if (upTo !== undefined && batch.number > upTo) return this.finish("checked");
     this.found = proof;
     const segment = segments.length === 1 ? "segment" : `segment ${proof.segment} of 0 to ${segments.length - 1}`;
     say(`Batch ${batch.number} is INVALID: its ${segment} does not produce the claimed state`);
@@ -142,8 +149,13 @@ export class Reexecution {
     if (txManager === undefined) this.finish("checked");
   }
 
-  private failed(error: unknown, isRetried: boolean): void {
+  private failed(error: unknown, retryInMs: number | undefined): void {
     if (!(error instanceof RelayerError)) return this.fail(error);
+    // The node retries at once only if it has made progress.
+    if (retryInMs === 0) {
+      this.failures = 0;
+      return;
+    }
     const description = `${error.code}: ${error.message}`;
     this.failures += 1;
     const { code } = error;
@@ -154,11 +166,12 @@ export class Reexecution {
     if (!error.retriable || this.failures > maxRetries) {
       return this.fail(new TaskError(`${description}${advice}`, error));
     }
-    if (isRetried) this.plan.say(`  ${description}; trying again`);
+    if (retryInMs !== undefined) this.plan.say(`  ${description}; trying again`);
   }
 
   private finish(end: Reexecuted["end"]): void {
-    const { validUpTo, found, transactions } = this;
+    const { found, transactions } = this;
+    const validUpTo = this.replica?.at.batch.number ?? 0n;
     this.outcome = { validUpTo, found, transactions, end };
     this.ended.abort();
   }

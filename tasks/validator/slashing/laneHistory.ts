@@ -1,5 +1,5 @@
 import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
-import { firstBlockOf, logHistoryOf } from "../../../deploy/logHistory";
+import { firstBlockOf } from "../../../deploy/logHistory";
 import {
   extendAll,
   messageSeed,
@@ -11,7 +11,7 @@ import {
 import { messageLeaf } from "../../../protocol/crosschain/message";
 import { LANE_TOPICS, laneEvent } from "../../../relayer/cassini/gatewayLogs";
 import { CHECKPOINT_INTERVAL, checkpointAfter, headEvidence, resultEvidence } from "../../../relayer/evidence/proofs";
-import type { LogHistory, SearchOptions } from "../../../runtime/chain/logs/logHistory";
+import type { SearchOptions } from "../../../runtime/chain/logs/logHistory";
 import type { ChainLog } from "../../../runtime/ports";
 import { missingLogs, type Session } from "../../session";
 import { TaskError } from "../../taskError";
@@ -22,7 +22,6 @@ import { TaskError } from "../../taskError";
  * checkpoint are read.
  */
 export class LaneHistory {
-  private readonly history: LogHistory;
   /** The message leaves by sequence number. */
   private readonly leaves = new Map<bigint, string>();
   /** The acknowledgments by the sequence number of their first message. */
@@ -34,9 +33,7 @@ export class LaneHistory {
     private readonly session: Session,
     private readonly deployment: DeployedContracts,
     private readonly lane: LaneEnds,
-  ) {
-    this.history = logHistoryOf(session.provider);
-  }
+  ) {}
 
   /**
    * Builds the `ISlashing.HeadEvidence` for a sequence number: the hash chain head at `toSeq`, and the message leaves
@@ -89,7 +86,7 @@ export class LaneHistory {
    * message after the last checkpoint must include all later messages, so the history must be up to date.
    */
   private async readUntil(isEnough: () => boolean): Promise<void> {
-    const to = this.read?.to ?? (await this.history.head());
+    const to = this.read?.to ?? (await this.session.history.head());
     let from = this.read?.from ?? to + 1n;
     const first = firstBlockOf(this.deployment.deploymentFile, "Gateway");
     if (!isEnough()) ({ from } = await this.search({ from: first, to: from - 1n }, isEnough));
@@ -107,7 +104,7 @@ export class LaneHistory {
     const filter = { address: this.lane.sourceGateway, topics: LANE_TOPICS };
     const search = await this.session.waitFor(
       "the lane's history from the logs",
-      this.history.search(filter, { ...range, until }),
+      this.session.history.search(filter, { ...range, until }),
     );
     if (search.failure === undefined) return search;
     throw new TaskError(`Cannot build this proof because ${missingLogs(this.session, search)}.`);

@@ -54,7 +54,7 @@ export async function readStatements(
 }
 
 async function fileEvidence(path: string): Promise<readonly Evidence[]> {
-  return linesOf(await textAt("file", path))
+  return linesOf(textAt("file", path))
     .map((line, at) => ({ source: `--file ${path}, line ${at + 1}`, text: cleanText(line) }))
     .filter(({ text }) => text !== "");
 }

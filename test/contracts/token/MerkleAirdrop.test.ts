@@ -3,8 +3,9 @@ import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signer
 import { expect } from "chai";
 import { AbiCoder, MaxUint256, ZeroAddress, ZeroHash, concat, keccak256 } from "ethers";
 import { ethers, network } from "hardhat";
-import { airdropLeaf, airdropTree, type AirdropEntry, type AirdropTree } from "../../../protocol/token/airdrop";
+import type { AirdropEntry } from "../../../protocol/token/airdrop";
 import type { MerkleAirdrop } from "../../../typechain-types";
+import { airdropLeaf, airdropTree, type AirdropTree } from "../../support/airdropModel";
 import { DAY, deployVault, restrict, type TokenFixture } from "../../support/contracts/token";
 
 interface AirdropFixture extends TokenFixture {

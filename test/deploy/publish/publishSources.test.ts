@@ -7,6 +7,7 @@ import { buildCompilations, isCodeOf, type Compilation } from "../../../deploy/b
 import type { ContractName } from "../../../deploy/contracts";
 import type { Deployment } from "../../../deploy/deployment";
 import { DeploymentError } from "../../../deploy/deploymentError";
+import { logHistoryOf } from "../../../deploy/logHistory";
 import { tokenCreations, tokenCreationsIn, tokenSubject } from "../../../deploy/publish/createdTokens";
 import { Explorer } from "../../../deploy/publish/explorer";
 import {
@@ -195,7 +196,12 @@ describe("publishSources: source verification on a block explorer", () => {
   it("submits tokens created by QSCFactory with their constructor arguments, even if a contract called the factory", async () => {
     const { qscFactory, deploymentFile, gateway } = await loadFixture(withTokens);
     await start();
-    const { created, missing } = await tokenCreations(qscFactory, deploymentFile, ethers.provider);
+    const { created, missing } = await tokenCreations(
+      qscFactory,
+      deploymentFile,
+      ethers.provider,
+      logHistoryOf(ethers.provider),
+    );
     expect(missing).to.equal(0);
     const symbols = ["TOKENA", "TOKENB"];
     expect(created.map(({ symbol }) => symbol)).to.deep.equal(symbols);
@@ -220,7 +226,8 @@ describe("publishSources: source verification on a block explorer", () => {
   it("fails a token whose constructor arguments are not in its creation transaction, and reports the transaction hash", async () => {
     const { qscFactory, deploymentFile } = await loadFixture(withTokens);
     await start();
-    const [first] = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)).created;
+    const [first] = (await tokenCreations(qscFactory, deploymentFile, ethers.provider, logHistoryOf(ethers.provider)))
+      .created;
     if (first === undefined) throw new Error("no token");
     const [published] = await hand([await tokenSubject(qscFactory, ethers.provider, { ...first, symbol: "OTHER" })]);
     expect(published?.outcome).to.equal("failed");

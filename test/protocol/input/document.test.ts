@@ -89,3 +89,37 @@ describe("parseDocument", () => {
     }
   });
 });
+
+describe("parseDocument: limits", () => {
+  const keys = (count: number): string => Array.from({ length: count }, (_, at) => `key${at}: 1\n`).join("");
+  const EXCESSIVE: readonly (readonly [what: string, text: string, limit: string])[] = [
+    ["nested brackets", "[".repeat(500_000) + "]".repeat(500_000), "64 levels"],
+    ["nested braces", '{"a":'.repeat(100_000), "64 levels"],
+    ["nested lists", "- ".repeat(100_000), "64 levels"],
+    ["nested keys", Array.from({ length: 70 }, (_, at) => `${" ".repeat(at)}a:\n`).join(""), "64 levels"],
+    ["keys", keys(50_000), "5,000 keys"],
+    ["keys in braces", `{${keys(50_000).replaceAll("\n", ",")}}`, "5,000 keys"],
+    ["blank lines", "\n".repeat(1_000_000), "300,000"],
+  ];
+  for (const [what, text, limit] of EXCESSIVE) {
+    it(`names the limit if there are too many ${what}`, () => {
+      for (const format of ["yaml", "json"] as const) {
+        const problems = problemsOf(text, format);
+        expect(problems).to.have.length(1);
+        expect(problems[0]).to.contain(`limit of ${limit}`);
+      }
+    });
+  }
+
+  it("reads a document at the limit of nesting", () => {
+    const text = `${"[ ".repeat(64)}1${"]".repeat(64)}`;
+    expect(parseDocument(text, z.unknown(), "json")).to.deep.equal(JSON.parse(text));
+  });
+
+  it("lists 20 problems and counts the others, and shortens a long key", () => {
+    const problems = problemsOf(`${"k".repeat(900)}: 1\n${keys(99)}`);
+    expect(problems).to.have.length(21);
+    expect(problems[0]?.length).to.be.below(200);
+    expect(problems[20]).to.contain("80 more");
+  });
+});

@@ -1,5 +1,5 @@
 import type { BroadcastRejection } from "../../../protocol/broadcastError";
-import type { LogRejection } from "../../../runtime/chain/logs/logRejection";
+import type { LogRejection } from "../../../sdk/chain/logs/logRejection";
 
 /** An error of `eth_sendRawTransaction`. Its code is -32000 unless another one is given. */
 type PoolError = readonly [

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { FeeData, VoidSigner, WeiPerEther, type Log, type Provider, type Signer } from "ethers";
+import { FeeData, VoidSigner, WeiPerEther, type Provider, type Signer } from "ethers";
 import { ContractAbi, type Integer } from "../../../protocol/contractAbi";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { ContractClient } from "../../../sdk/chain/contractClient";
@@ -133,49 +133,33 @@ describe("ContractClient", () => {
     }
   });
 
-  it("scans logs backward from the latest block, 5,000 blocks at a time, and returns them oldest first", async () => {
-    const asked: (readonly [number, number])[] = [];
-    const client = clientOf({
-      getBlockNumber: async () => 12_345,
-      getLogs: async ({ fromBlock, toBlock }: { fromBlock: number; toBlock: number }) => {
-        asked.push([fromBlock, toBlock]);
-        return [fromBlock, toBlock].map((blockNumber) => ({ blockNumber }) as Log);
-      },
-    });
-    const all = await client.logsBackwards([null], 7, () => false);
-    expect(asked).to.deep.equal([
-      [7_346, 12_345],
-      [2_346, 7_345],
-      [7, 2_345],
-    ]);
-    expect(all.map(({ blockNumber }) => blockNumber)).to.deep.equal([7, 2_345, 2_346, 7_345, 7_346, 12_345]);
-    asked.length = 0;
-    await client.logsBackwards([null], 7, (logs) => logs.length >= 4);
-    expect(asked).to.have.length(2);
-    asked.length = 0;
-    expect(await client.logsBackwards([null], 12_346, () => false)).to.deep.equal([]);
-    expect(asked).to.deep.equal([]);
+  it("finds the latest block at or before a time, whatever its age", async () => {
+    const getBlock = async (tag: number | "latest") => {
+      const number = tag === "latest" ? 1_000_000 : tag;
+      return { number, timestamp: 100 + Math.floor(number / 3) };
+    };
+    const client = clientOf({ getBlock });
+    const found = await Promise.all([0n, 100n, 101n, 333_432n, 999_999n].map((second) => client.blockAt(second)));
+    expect(found).to.deep.equal([0, 2, 5, 999_998, 1_000_000]);
   });
 
-  it("requests logs for fewer blocks if the RPC endpoint rejects the range as too large", async () => {
-    const responded: number[] = [];
-    const client = clientOf({
-      getBlockNumber: async () => 5_000,
-      getLogs: async ({ fromBlock, toBlock }: { fromBlock: number; toBlock: number }) => {
-        const blocks = toBlock - fromBlock + 1;
-        if (blocks > 1_300) throw new Error("block range too large");
-        responded.push(blocks);
-        return [];
-      },
-    });
-    expect(await client.logsBackwards([null], 1, () => false)).to.deep.equal([]);
-    expect(responded).to.deep.equal([1_250, 1_250, 1_250, 1_250]);
+  it("finds the block of a change, or the oldest later one whose state the node still has", async () => {
+    const client = clientOf({ getBlock: async () => ({ number: 1_000_000 }) });
+    const withStateFrom = (oldest: number) => async (block: number) => {
+      if (block < oldest) throw new Error("missing trie node");
+      return block >= 12_345;
+    };
+    expect(await client.blockSince(withStateFrom(0))).to.equal(12_345);
+    expect(await client.blockSince(withStateFrom(999_872))).to.equal(999_872);
   });
 
   it("throws CHAIN_FAILED if the RPC endpoint cannot serve logs or the latest block", async () => {
     const broken = (): Promise<never> => Promise.reject(new Error("pruned"));
-    const client = clientOf({ getBlockNumber: broken, getBlock: broken });
-    expect(await failureOf(client.logsBackwards([null], 0, () => false))).to.deep.equal(["CHAIN_FAILED", "getLogs"]);
+    const client = clientOf({ getLogs: broken, getBlock: broken });
+    expect(await failureOf(client.logs({ topics: [], fromBlock: 0, toBlock: 9 }))).to.deep.equal([
+      "CHAIN_FAILED",
+      "getLogs",
+    ]);
     expect(await failureOf(client.time())).to.deep.equal(["CHAIN_FAILED", "getBlock"]);
     expect(await failureOf(clientOf({ getBlock: async () => null }).time())).to.deep.equal([
       "CHAIN_FAILED",

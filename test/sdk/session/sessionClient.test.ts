@@ -1,4 +1,4 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { BrowserProvider, ZeroAddress, type AddressLike, type JsonRpcSigner } from "ethers";
 import { ethers } from "hardhat";
@@ -6,6 +6,7 @@ import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { SessionClient, type SessionSettings, type SessionView } from "../../../sdk/session/sessionClient";
 import { deployGames } from "../../support/contracts/gamesFixture";
+import { MeteredChain } from "../../support/endpoints/meteredChain";
 import { failureOf } from "../../support/failures";
 import { until } from "../../support/until";
 import { browserProvider } from "../chainSupport";
@@ -57,6 +58,19 @@ async function running({ sessions, gameId, players }: Scene): Promise<bigint> {
 }
 
 describe("SessionClient", () => {
+  it("reads the payouts of an old session with one request for logs, and none while it is not settled", async () => {
+    const it = await scene();
+    const settled = await running(it);
+    const unsettled = await running(it);
+    for (const [turn, move] of FIRST_WINS.entries()) await it.sessions.play(it.players[turn % 2]!, settled, move);
+    await mine(1_000_000);
+    using chain = new MeteredChain();
+    expect(await it.sessions.payouts(unsettled, 0)).to.equal(undefined);
+    expect(chain.logRequests).to.equal(0);
+    expect(await it.sessions.payouts(settled, 0)).to.deep.equal([1_900n, 0n]);
+    expect(chain.logRequests).to.equal(1);
+  });
+
   it("returns a consistent snapshot of a game session even if a move lands between its reads", async () => {
     const it = await scene();
     const sessionId = await running(it);

@@ -56,21 +56,22 @@ describe("Bucket and FileStore: disk and S3 storage", () => {
   });
 
   it("shares files, their total size and deletions between two sites that use the same S3 bucket", async () => {
-    let now = 0;
-    const [one, other] = [s3(), s3()].map((bucket) => new FileStore(bucket, { monotonic: () => now }));
-    const before = await other!.used();
+    const [one, other] = [s3(), s3()].map((bucket) => new FileStore(bucket));
+    await other!.relist();
+    const before = other!.used;
     const blocks = blocksOf(Buffer.alloc(1_500_000, randomUUID()));
     const [leaf, , root] = blocks.map(({ cid }) => cid);
     await one!.put(blocks);
-    now += 60_000;
-    expect(await other!.used()).to.equal(before + 1_500_000 + 4_096);
+    await other!.relist();
+    expect(other!.used).to.equal(before + 1_500_000 + 4_096);
     expect(await other!.leavesOf(root!)).to.have.lengthOf(2);
-    await one!.delete([...(await one!.used().then(() => one!.sizes.keys()))]);
+    await one!.relist();
+    await one!.delete([...one!.sizes.keys()]);
     expect([await other!.block(leaf!), await other!.leavesOf(leaf!)]).to.deep.equal([undefined, undefined]);
   });
 
   it("deletes a block whose stored bytes do not match its CID, instead of serving it [FILES-10]", async () => {
-    const store = new FileStore(s3(), { monotonic: () => 0 });
+    const store = new FileStore(s3());
     const blocks = blocksOf(Buffer.from("a listed board"));
     const { cid } = blocks[0]!;
     await store.put(blocks);

@@ -31,6 +31,21 @@ describe("File server: storing the files of a virtual world's land parcels, crea
   });
   afterEach(() => town.stop());
 
+  it("does not evict a file that another site has marked as its owner's since the last listing of their bucket", async () => {
+    const bucket = diskBucket(temporaryFolder("shared-"));
+    const owned = Buffer.alloc(100_000, 1);
+    const listed = Buffer.alloc(100_000, 2);
+    town.list(BOB, listed);
+    const other = await town.start({ maxBytes: 150_000 }, { bucket });
+    await other.refresh();
+    town.list(ALICE, owned);
+    const own = await town.start({ maxBytes: 150_000, owner: ALICE }, { bucket });
+    expect(await own.put([owned], { account: ALICE })).to.equal("OK");
+    expect(await other.statuses(owned)).to.deep.equal([200]);
+    expect(await other.put([listed], { account: BOB })).to.equal("FULL");
+    expect(await own.statuses(owned)).to.deep.equal([200]);
+  });
+
   it("accepts only uploads that a land parcel, creation or account refers to on chain, even before they are indexed", async () => {
     const { put, url, statuses } = await town.start();
     const files = town.build(1, [ONE]);
@@ -323,7 +338,7 @@ describe("File server: storing the files of a virtual world's land parcels, crea
         town.now += passed;
         await refresh();
       }
-      expect([await host.store.used(), kept().includes("baf")]).to.deep.equal([0, false]);
+      expect([host.store.used, kept().includes("baf")]).to.deep.equal([0, false]);
     });
   }
 
@@ -333,7 +348,7 @@ describe("File server: storing the files of a virtual world's land parcels, crea
       get: (path) => disk.get(path).finally(() => store.put(blocksOf(LARGE))),
       sizeOf: (path) => disk.sizeOf(path).finally(() => store.put(blocksOf(ONE))),
     };
-    const store = new FileStore({ ...disk, ...late }, { monotonic: () => 0 });
+    const store = new FileStore({ ...disk, ...late });
     expect(await store.leavesOf(fileIdOf(LARGE).cid)).to.equal(undefined);
     await store.sizeOf(fileIdOf(ONE).cid);
     expect([...store.sizes.keys()]).to.include.members([fileIdOf(LARGE).cid, fileIdOf(ONE).cid]);

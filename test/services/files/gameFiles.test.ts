@@ -29,7 +29,7 @@ describe("GameFiles", () => {
     };
     // The bucket is read without I/O, so concurrent requests always meet at the registry.
     const get = async (name: string) => (name === `blocks/${cid}` ? MANIFEST : undefined);
-    const store = new FileStore({ ...diskBucket(temporaryFolder("games-")), get }, { monotonic: () => 0 });
+    const store = new FileStore({ ...diskBucket(temporaryFolder("games-")), get });
     const registry = { uriOf: () => read(gameUri(cid)), rulesOf: () => read({ code: "0x00", callGas: 1 }) };
     games = new GameFiles(store, { listed: { 1: cid }, listsAll: false }, registry, () => undefined);
     return store.put([...blocksOf(BOARD), ...blocksOf(MANIFEST)]);

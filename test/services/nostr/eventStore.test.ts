@@ -14,7 +14,8 @@ import { anonymousClient } from "../../../runtime/http/client";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { EventStorage, STORED_KINDS } from "../../../services/nostr/storage/eventStorage";
-import { EventStore, type EventFilter, type EventTables } from "../../../services/nostr/storage/eventStore";
+import { EventStore, type EventFilter } from "../../../services/nostr/storage/eventStore";
+import type { EventTables } from "../../../services/nostr/storage/eventTables";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 

@@ -14,7 +14,7 @@ import { APPS } from "../../../services/indexer/apps/apps";
 import { indexerSchemas } from "../../../services/indexer/indexerSchema";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { BARRED_SAFES_SCHEMA } from "../../../services/keeper/apps/people/barredSafes";
-import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventStore";
+import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
 import { launchFindings } from "../../../services/supervisor/launchFindings";

@@ -4,14 +4,15 @@ import { connect, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
+import { getAddress } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { TOKEN_COOKIE } from "../../../protocol/api/tokens";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
 import { trustedProxies } from "../../../runtime/config/trustedProxies";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import { buildWeb } from "../../../services/web/webServer";
+import { airdropTree, treeFileOf } from "../../support/airdropModel";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import type { WebConfig } from "../../../services/web/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -313,18 +314,19 @@ describe("Web server", () => {
   it("serves an account's airdrop entries, and refuses to start if an airdrop file has been tampered with", async () => {
     const airdrops = temporaryFolder("airdrops-");
     const account = `0x${"ab".repeat(20)}`;
-    const file = airdropFile([{ account, amount: 5n }]);
+    const file = treeFileOf([{ account, amount: 5n }]);
+    const { root } = airdropTree([{ account, amount: 5n }]);
     const build = (text: string | Buffer) => {
       writeFileSync(join(airdrops, "round.json"), text);
       return webWith({ airdrops });
     };
-    const serving = await build(Buffer.from(`\ufeff${writeAirdropFile(file)}`, "utf16le"));
+    const serving = await build(Buffer.from(`\ufeff${file}`, "utf16le"));
     expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([
-      { ...file.entries[0], root: file.root },
+      { index: 0, account: getAddress(account), amount: "5", proof: [], root },
     ]);
     expect((await serving.inject({ url: `/airdrops/0x${"cd".repeat(20)}` })).json()).to.deep.equal([]);
     await serving.close();
-    expect(await build(writeAirdropFile({ ...file, total: "6" })).catch((error: Error) => error)).to.have.property(
+    expect(await build(file.replace('"5"', '"6"')).catch((error: Error) => error)).to.have.property(
       "code",
       "CONFIG_INVALID",
     );

@@ -6,7 +6,6 @@ import { getBytes, hexlify, id } from "ethers";
 import { unsalted } from "../../../protocol/apps/eas/saltedFile";
 import { readOrderFile } from "../../../protocol/game/marketOrder";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import { readAirdropFile } from "../../../protocol/token/airdropList";
 import { readSnapshot } from "../../../relayer/layer2/follower/snapshots/snapshot";
 import { SnapshotFiles } from "../../../relayer/layer2/follower/snapshots/snapshotFiles";
 import { changedLeaves } from "../../../relayer/layer2/replica/leafChanges";
@@ -15,6 +14,7 @@ import { FileLogStore } from "../../../relayer/layer2/sequencer/storage/fileLogS
 import type { SequencerLog } from "../../../relayer/layer2/sequencer/storage/logPort";
 import { decodeRecord as decodeLogRecord, encodeRecord } from "../../../relayer/layer2/sequencer/storage/logRecord";
 import { decodeState } from "../../../relayer/layer2/sequencer/storage/stateFile";
+import { readTreeFile } from "../../../runtime/airdrop/treeFile";
 import { readArchive } from "../../../runtime/backup/archive";
 import { whereMoved } from "../../../runtime/files/movedData";
 import { systemClock } from "../../../runtime/systemClock";
@@ -25,6 +25,7 @@ import { headerOf, openHeader, unlockFile } from "../../../sdk/nostr/lock";
 import { FileStore } from "../../../sdk/store/fileStore";
 import { Bans } from "../../../services/files/pinning/bans";
 import { Catalog } from "../../../services/files/pinning/catalog";
+import { Plan } from "../../../services/files/pinning/plan";
 import { Space } from "../../../services/files/pinning/space";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { FileStore as BlockStore } from "../../../services/files/store/fileStore";
@@ -96,9 +97,12 @@ async function fileServerBucket(folder: string): Promise<unknown> {
     () => undefined,
   );
   await catalog.open();
-  const blocks = new BlockStore(bucket, systemClock);
+  const blocks = new BlockStore(bucket, (cid) => plan.blockChanged(cid));
+  const plan: Plan = new Plan({ store: blocks, bans, named: async () => ({ wants: [], banned: [] }) });
+  const space = new Space(blocks, 1_000_000, plan, systemClock);
+  await space.relist();
   // The sweep keeps the owner's block, and deletes the other one only if it finds since when that has been unwanted.
-  await new Space(blocks, 1_000_000, bans, async () => ({ wants: [], banned: [] }), systemClock).sweep(true);
+  await space.sweep(true);
   return {
     creations: [...catalog.creations],
     parcels: [...catalog.parcels],
@@ -107,6 +111,16 @@ async function fileServerBucket(folder: string): Promise<unknown> {
     blocked: bans.files(),
     kept: [...blocks.sizes.keys()],
   };
+}
+
+async function airdropList(folder: string): Promise<unknown> {
+  const tree = await readTreeFile(join(folder, "airdrop.json"));
+  const entries = Array.from(tree.entries, ({ account }) => {
+    const { index, amount, proof } = tree.claimOf(account) ?? {};
+    return { index, account, amount, proof };
+  });
+  const { format } = JSON.parse(textIn(folder, "airdrop.json")) as { readonly format: string };
+  return { format, root: tree.root, total: `${tree.entries.total}`, entries };
 }
 
 async function indexerHistory(folder: string): Promise<unknown> {
@@ -176,7 +190,7 @@ export const FORMAT_READERS: Readonly<Record<string, (folder: string) => unknown
   "a site's facts": siteFacts,
   "game secrets": (folder) => secretsIn(join(folder, "secrets.json")).find("0x01"),
   "an order file": (folder) => readOrderFile(textIn(folder, "order.json")),
-  "an airdrop list": (folder) => readAirdropFile(textIn(folder, "airdrop.json")),
+  "an airdrop list": airdropList,
   "a salted file": (folder) => textOf(unsalted(readFileSync(join(folder, "file")))),
   "a locked file": lockedFile,
   "a shared private file": sharedFile,

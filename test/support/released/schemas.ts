@@ -11,7 +11,7 @@ import { IDENTITY_SCHEMA } from "../../../services/identity/records";
 import { APPS } from "../../../services/indexer/apps/apps";
 import { indexerSchemas } from "../../../services/indexer/indexerSchema";
 import { BARRED_SAFES_SCHEMA } from "../../../services/keeper/apps/people/barredSafes";
-import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventStore";
+import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
 import { RUNS_SCHEMA } from "../../../services/web/daily/runStore";

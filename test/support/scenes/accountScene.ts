@@ -27,11 +27,12 @@ export function deployForWebApp(): ReturnType<typeof fundedHome> {
   return loadSharedFixture(fundedHome);
 }
 
-async function fundedHome() {
+/** Deploys the chain of {@link deployForWebApp} anew, with room for the given number of cellular nodes. */
+export async function fundedHome(cellularCap = 200n) {
   const parameters = await homeParameters();
   const registry = parameters.registry && {
     ...parameters.registry,
-    nodes: { ...parameters.registry.nodes, cellularCap: 200n },
+    nodes: { ...parameters.registry.nodes, cellularCap },
   };
   const options = await optionsFor({ ...parameters, registry });
   const unfinished = await deployChain(options);
@@ -141,10 +142,13 @@ function serverOf(script: Script): Fetch {
     if (pathname.startsWith("/rollup")) return script.sequencer?.[pathname.split("/").at(-1) ?? ""];
     if (pathname === "/api/chains") return [{ read: { time: (await time.latest()) - (script.lag ?? 0) } }];
     if (pathname === "/api/events") {
-      return script.events && { rows: script.events.filter(({ name }) => name === (searchParams.get("name") ?? name)) };
+      const events = script.events?.filter(({ name }) => name === (searchParams.get("name") ?? name));
+      const from = Number(searchParams.get("before"));
+      const to = from + Number(searchParams.get("limit") ?? Infinity);
+      return events && { rows: events.slice(from, to), ...(to < events.length && { next: `${to}` }) };
     }
-    const { root, entries } = LOCAL_AIRDROP;
-    return entries.filter(({ account }) => pathname === `/airdrops/${account}`).map((entry) => ({ ...entry, root }));
+    const claim = LOCAL_AIRDROP.claimOf(pathname.replace("/airdrops/", ""));
+    return claim === undefined ? [] : [claim];
   };
   return async (url, { body }) => {
     const value = await respond(new URL(url), body);

@@ -2,6 +2,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
+import { logHistoryOf } from "../../../deploy/logHistory";
 import { openDeployment } from "../../../tasks/openDeployment";
 import { listPending } from "../../../tasks/role/pending";
 import { openSession } from "../../../tasks/session";
@@ -44,7 +45,12 @@ describe("role:pending (lists scheduled admin calls)", () => {
       return logs.filter(({ blockNumber }) => Number(blockNumber) >= oldestKept);
     });
     const session = await openSession(hre, { deployment: fixture.file });
-    const watched = { ...session, provider, say: (line: string) => void lines.push(line) };
+    const watched = {
+      ...session,
+      provider,
+      history: logHistoryOf(provider),
+      say: (line: string) => void lines.push(line),
+    };
     const pending = await listPending(watched, await openDeployment(session), all);
     return pending.map(({ what }) => Number(/\d+/.exec(what)));
   }

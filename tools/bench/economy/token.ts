@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
-import { airdropTree } from "../../../protocol/token/airdrop";
+import { airdropTree } from "../../../test/support/airdropModel";
 import { DAY, deployVault, restrict } from "../../../test/support/contracts/token";
 import { CURVE, gasOf, type GasReport } from "../receipts";
 

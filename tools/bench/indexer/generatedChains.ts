@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { ZeroHash } from "ethers";
 import fastify from "fastify";
+import { buildArtifacts } from "../../../deploy/contracts";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { headerHash } from "../../../protocol/proofs/blockHeader";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
@@ -88,6 +89,7 @@ function headerOf(block: number): object {
 /** Serves both generated chains over JSON-RPC at `/<chain id>`. Blocks are computed on demand. */
 export async function serveChains(blocks: number): Promise<{ readonly url: string; stop(): Promise<void> }> {
   await useFastKeccak();
+  const { deployedBytecode } = await buildArtifacts()("Gateway");
   const app = fastify({ forceCloseConnections: true });
   const numberOf = (tag: unknown): number => (Number.isNaN(Number(tag)) ? blocks : Number(tag));
   app.post<{ Params: { chainId: string }; Body: { id: number; method: string; params: unknown[] } }>(
@@ -96,6 +98,7 @@ export async function serveChains(blocks: number): Promise<{ readonly url: strin
       const chainId = Number(params.chainId);
       const { id, method } = body;
       if (method === "eth_chainId") return { id, result: `0x${hex(chainId)}` };
+      if (method === "eth_getCode") return { id, result: deployedBytecode };
       if (method === "eth_getBlockByNumber") return { id, result: headerOf(numberOf(body.params[0])) };
       const { fromBlock, toBlock } = body.params[0] as Record<string, string>;
       const from = numberOf(fromBlock);

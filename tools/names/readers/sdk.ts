@@ -4,7 +4,7 @@ import type { DeclaredName } from "../publicName";
 import { formsOf, type Sources } from "../sources";
 
 /** Returns true for a member that the product declares and that is neither private nor protected. */
-function isPublic({ name, declarations = [] }: ts.Symbol): boolean {
+export function isPublic({ name, declarations = [] }: ts.Symbol): boolean {
   const isVisible = (declaration: ts.Declaration): boolean =>
     !declaration.getSourceFile().isDeclarationFile &&
     (ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.NonPublicAccessibilityModifier) === 0;

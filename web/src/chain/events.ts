@@ -38,6 +38,7 @@ export function eventsOf<Name extends KnownEventName>(
   account: string,
   name: Name,
   pages: number,
+  limit?: number,
 ): Promise<Found<NamedEvent<Name>>>;
 export function eventsOf(
   site: Site,

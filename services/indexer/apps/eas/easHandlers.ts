@@ -1,7 +1,7 @@
 import type { QSCFactoryAbi } from "../../../../protocol/abi/qscFactory";
 import { EAS, type EASAbi } from "../../../../protocol/abi/eas";
 import { SCHEMAS, kindOf, needsConsent } from "../../../../protocol/apps/eas/attestations";
-import type { LogFilter } from "../../../../runtime/ports";
+import type { LogFilter } from "../../../../sdk/chain/logs/logFilter";
 import type { Handlers, OccurrenceOf } from "../../handlers/handler";
 
 /**

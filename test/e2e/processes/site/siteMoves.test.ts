@@ -20,7 +20,7 @@ import { BOTS_SCHEMA } from "../../../../services/bots/botTables";
 import { IDENTITY_SCHEMA } from "../../../../services/identity/records";
 import { APPS } from "../../../../services/indexer/apps/apps";
 import { IndexerStore } from "../../../../services/indexer/indexerStore";
-import { NOSTR_SCHEMA } from "../../../../services/nostr/storage/eventStore";
+import { NOSTR_SCHEMA } from "../../../../services/nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../../services/sponsor/sponsorTables";
 import type { SiteConfig } from "../../../../services/supervisor/siteConfig";

@@ -98,7 +98,7 @@ describe("endpoint checks of doctor, init and deploy", () => {
   it("lets health checks adapt to one endpoint's log limit if a later endpoint rejects logs with an HTTP error", async () => {
     const urls = [await endpoint({ kind: "logRangeLimit", blocks: 2 }), await endpoint(NO_LOGS)];
     const access = new ChainAccess(chainOf(...urls));
-    const history = new LogHistory((method, params) => access.request(method, params, signal), 0);
+    const history = new LogHistory((method, params) => access.request(method, params, signal), { pauseMs: 0 });
     const { logs } = await history.search({ address: GATEWAY, topics: [] }, { from: 0n });
     expect(logs).to.have.length(1);
   });

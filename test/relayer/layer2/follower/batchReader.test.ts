@@ -98,7 +98,7 @@ class Chain implements Reader {
 
 describe("BatchReader: reading the rollup's posted batches from L1", () => {
   const prover = { commit: async (blob: Uint8Array) => blob.slice(0, 48), verify: async () => true };
-  const toTheFirst = ({ number }: BatchPlace): boolean => number === 0n;
+  const toTheFirst = { isKnown: ({ number }: BatchPlace): boolean => number === 0n, maxKnown: 0n };
 
   it("resumes tracing batches from the latest to the first after a failed request, without refetching blocks, even with a minimal cache", async () => {
     const chain = new Chain((number) => number);
@@ -107,7 +107,7 @@ describe("BatchReader: reading the rollup's posted batches from L1", () => {
     const path = () => batches.pathTo(chain.latest, toTheFirst, signal);
     let found: Awaited<ReturnType<typeof path>> | undefined;
     for (let tries = 0; tries < 50 && found === undefined; tries++) found = await path().catch(() => undefined);
-    expect(found).to.deep.equal({ from: chain.places[0]?.hash, places: chain.places.slice(1) });
+    expect(found).to.deep.equal({ from: chain.places[0]?.hash, places: chain.places.slice(1), isPartial: false });
     expect(chain.asked.length - Math.floor(chain.asked.length / 5)).to.equal(Number(BATCHES));
   });
 

@@ -20,6 +20,8 @@ interface Filter {
 export class LimitedChain {
   /** Number of `eth_getLogs` requests. */
   requests = 0;
+  /** Changing it changes the hash of every block. */
+  fork = 0;
   /** The error for a request that exceeds a limit. If it is undefined, the excess logs are left out silently. */
   error: { readonly code: number; readonly message: string } | undefined = { code: 7, message: "nein" };
 
@@ -45,7 +47,11 @@ export class LimitedChain {
     if (method === "eth_chainId") return "0x38";
     if (method === "eth_blockNumber") return toQuantity(this.head);
     if (method === "eth_getBlockByNumber") {
-      return { timestamp: first, logsBloom: Number(first) % this.every === 0 ? "0x01" : "0x00" };
+      return {
+        hash: `${this.fork} ${String(first)}`,
+        timestamp: first,
+        logsBloom: Number(first) % this.every === 0 ? "0x01" : "0x00",
+      };
     }
     if (method !== "eth_getLogs") throw new RpcError("chain", method, -32_601, "no such method", undefined);
     return this.getLogs(first as Filter).map((log) => ({

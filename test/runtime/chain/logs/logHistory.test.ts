@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { RpcError, type Ask } from "../../../../runtime/chain/endpoints/rpc";
 import { LogHistory } from "../../../../runtime/chain/logs/logHistory";
-import { PAGE_BYTES } from "../../../../runtime/chain/logs/logPager";
+import { PAGE_BYTES } from "../../../../runtime/chain/logs/endpointLogs";
 import { expectDeepEqual } from "../../../support/expectDeepEqual";
 import { ADDRESSES, FILTER, LimitedChain, TOPICS, type Limits } from "./limitedChain";
 
@@ -28,7 +28,7 @@ const UNKNOWN = Object.keys(LIMITS).map((limit) => ({
 }));
 const HEAD = 3_000;
 
-const search = (ask: Ask, from = 1n) => new LogHistory(ask, 0).search(FILTER, { from });
+const search = (ask: Ask, from = 1n) => new LogHistory(ask, { pauseMs: 0 }).search(FILTER, { from });
 
 describe("LogHistory", () => {
   for (const { limit, ...error } of [...ERRORS, ...UNKNOWN]) {
@@ -59,6 +59,35 @@ describe("LogHistory", () => {
     }
   });
 
+  for (const blocks of [10, 777, 1_000, 2_048, 5_000, 10_000, 49_999]) {
+    for (const [message, pages] of [
+      ["nein", 600],
+      [`exceed maximum block range: ${blocks}`, 60],
+    ] as const) {
+      it(`stays within 5% of the fewest requests for ${pages} pages of ${blocks} blocks, with the error "${message}"`, async () => {
+        const chain = new LimitedChain(blocks * pages, blocks * 7, { blocks });
+        chain.error = { code: -32_000, message };
+        expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, chain.head));
+        expect(chain.requests).to.be.at.most(1.05 * pages);
+      });
+    }
+  }
+
+  it("stays within 5% of the fewest requests if the endpoint limits its results or addresses", async () => {
+    for (const limits of [{ results: 30 }, { blocks: 300, addresses: 24 }]) {
+      const chain = new LimitedChain(300_000, 10, limits);
+      expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, chain.head));
+      expect(chain.requests).to.be.at.most(1.05 * ("results" in limits ? 1_000 : 2_000));
+    }
+  });
+
+  it("returns to large pages if an error has named a number that is not the limit", async () => {
+    const chain = new LimitedChain(10_000_000, 70_000, { blocks: 5_000 });
+    chain.error = { code: 7, message: "error 12: the block range is too large" };
+    expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, chain.head));
+    expect(chain.requests).to.be.at.most(1.1 * 2_000);
+  });
+
   for (const percent of [10, 25, 35]) {
     it(`reads all logs without shrinking to tiny block ranges if ${percent}% of requests fail at random with an unknown error`, async () => {
       const chain = new LimitedChain(30_000, 70, { blocks: 300 });
@@ -77,7 +106,7 @@ describe("LogHistory", () => {
   it("finds the start block of a time window even if a load-balanced node lacks the latest blocks", async () => {
     const chain = new LimitedChain(HEAD, 10);
     const lagging: Ask = async (method, params) => (Number(params[0]) > HEAD - 3 ? null : chain.ask(method, params));
-    expect(Number(await new LogHistory(lagging, 0).blockBefore(500n, 7n))).to.be.within(2_400, 2_500);
+    expect(Number(await new LogHistory(lagging, { pauseMs: 0 }).blockBefore(500n, 7n))).to.be.within(2_400, 2_500);
   });
 
   it("needs one request if the endpoint has no limits", async () => {
@@ -141,17 +170,20 @@ describe("LogHistory", () => {
 
   it("stops searching as soon as the caller's until callback returns true", async () => {
     const chain = new LimitedChain(10_000_000, 1_000, { blocks: 5_000 });
-    const { from, failure } = await new LogHistory(chain.ask, 0).search(FILTER, { from: 1n, until: () => true });
+    const { from, failure } = await new LogHistory(chain.ask, { pauseMs: 0 }).search(FILTER, {
+      from: 1n,
+      until: () => true,
+    });
     expect([from > 9_995_000n, failure]).to.deep.equal([true, undefined]);
   });
 
   it("finds a block by its timestamp, or a range of blocks that contains it if the node has pruned those headers", async () => {
     const chain = new LimitedChain(HEAD, 10);
-    expect(await new LogHistory(chain.ask, 0).blockBefore(500n, 7n)).to.equal(2_500n);
-    expect(await new LogHistory(chain.ask, 0).blockBefore(5_000n, 7n)).to.equal(7n);
+    expect(await new LogHistory(chain.ask, { pauseMs: 0 }).blockBefore(500n, 7n)).to.equal(2_500n);
+    expect(await new LogHistory(chain.ask, { pauseMs: 0 }).blockBefore(5_000n, 7n)).to.equal(7n);
     const pruned = new LogHistory(
       async (method, params) => (Number(params[0]) < 2_000 ? null : chain.ask(method, params)),
-      0,
+      { pauseMs: 0 },
     );
     expect(await pruned.blockAt(2_500n, 7n)).to.deep.equal({ from: 2_500n, to: 2_500n });
     expect(await pruned.blockAt(1_000n, 7n)).to.deep.equal({ from: 7n, to: 2_000n });

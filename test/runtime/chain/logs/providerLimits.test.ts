@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
-import { LogPager, type LogSource } from "../../../../runtime/chain/logs/logPager";
+import { EndpointLogs, type LogEndpoint } from "../../../../runtime/chain/logs/endpointLogs";
 import { LogReader } from "../../../../runtime/chain/logs/logReader";
 import { listenForRpc, type Listening } from "../../../support/endpoints/loopback";
 import { FILTER, LimitedChain } from "./limitedChain";
 
 const { signal } = new AbortController();
 
-describe("LogReader and LogPager: RPC provider limits", () => {
+describe("LogReader and EndpointLogs: RPC provider limits", () => {
   const servers: Listening[] = [];
   afterEach(() => Promise.all(servers.splice(0).map((server) => server.stop())));
 
@@ -20,7 +20,7 @@ describe("LogReader and LogPager: RPC provider limits", () => {
   }
 
   function pagesOf(chain: LimitedChain) {
-    const pager = new LogPager({ ask: chain.ask, failed: () => undefined }, 1_000);
+    const pager = new EndpointLogs({ ask: chain.ask, failed: () => undefined }, 1_000);
     return () => pager.page(FILTER, { from: 1n, to: 5_000n }, "oldest first", signal);
   }
 
@@ -47,11 +47,16 @@ describe("LogReader and LogPager: RPC provider limits", () => {
   it("counts even logs with empty data toward the byte limit of a block range that it reads in several requests", async () => {
     const chain = new LimitedChain(5_000, 7, { addresses: 10 });
     const allowed = [] as number[];
-    const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => {
+    const ask: LogEndpoint["ask"] = (method, params, _, maxBytes = 0) => {
       allowed.push(maxBytes);
       return chain.ask(method, params);
     };
-    await new LogPager({ ask, failed: () => undefined }, 1).page(FILTER, { from: 7n, to: 7n }, "oldest first", signal);
+    await new EndpointLogs({ ask, failed: () => undefined }, 1).page(
+      FILTER,
+      { from: 7n, to: 7n },
+      "oldest first",
+      signal,
+    );
     expect(allowed[0]! - allowed.at(-1)!).to.be.greaterThan(200);
   });
 

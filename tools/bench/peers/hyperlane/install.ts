@@ -1,7 +1,4 @@
-import { spawnSync } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { createIgnoredFolder } from "../../../../sdk/store/gitIgnore";
+import { installPeer } from "../installPeer";
 
 /**
  * The release of `@hyperlane-xyz/sdk`, which pins the contracts. Later SDKs leave the relayer to
@@ -12,15 +9,5 @@ const DEPENDENCIES = { "@hyperlane-xyz/sdk": HYPERLANE_VERSION, ethers: "5.8.0" 
 
 /** Installs Hyperlane's packages into a folder of their own unless they are there, and returns that folder. */
 export function installHyperlane(): string {
-  const folder = resolve(__dirname, `../../../../.data/hyperlane-${HYPERLANE_VERSION}`);
-  // npm writes this file last.
-  if (existsSync(join(folder, "node_modules/.package-lock.json"))) return folder;
-  console.log(`Installing Hyperlane ${HYPERLANE_VERSION} into ${folder}...`);
-  createIgnoredFolder(folder);
-  writeFileSync(join(folder, "package.json"), JSON.stringify({ private: true, dependencies: DEPENDENCIES }));
-  const args = ["install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel", "error"];
-  if (spawnSync("npm", args, { cwd: folder, stdio: "inherit" }).status !== 0) {
-    throw new Error("npm could not install Hyperlane. Pass --only-ours to measure without it.");
-  }
-  return folder;
+  return installPeer(`hyperlane-${HYPERLANE_VERSION}`, DEPENDENCIES, "Pass --only-ours to measure without it.");
 }

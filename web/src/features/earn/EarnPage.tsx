@@ -9,7 +9,7 @@ import { currentSite } from "../../chain/currentSite";
 import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
-import { useApi, useCachedQuery } from "../../chain/queries";
+import { useApi } from "../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Age, Pending, Section, Tabs } from "../../ui/parts";
 import { amountText, dayText, durationText, formatDecimal, ifValid, isSameAddress, percentText } from "../../ui/text";
@@ -21,6 +21,7 @@ import { plural, t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
 import { appLinks } from "../../chain/deployedApps";
 import { SpendableBalance, useSpendable } from "../../account/spendable";
+import { loadPositions, useNewestFirst } from "./usePositions";
 import { useTypedAmount } from "./useTypedAmount";
 
 const YEAR_DAYS = 365n;
@@ -51,11 +52,22 @@ export const DelegatePage = pageOf(DelegationForm);
 
 function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentType<ViewProps> }) {
   const address = connectedAccount.value?.address;
-  const read = async () => ({ ...(await readStaking(site, address)), address });
-  const query = useCachedQuery(`staking ${address}`, read, { topics: [address], keepsLast: true });
+  const paging = useSignal({ address, page: 0 });
+  const page = paging.value.address === address ? paging.value.page : 0;
+  const read = async (isFull: boolean) => {
+    const [offers, positions] = await Promise.all([
+      readStaking(site, address),
+      address === undefined ? undefined : loadPositions(site, address, { isFull, page }),
+    ]);
+    return { ...offers, ...positions, address };
+  };
+  const query = useNewestFirst(address, `staking ${page}`, read, true);
   const view = query.value;
   if (view === undefined) return <Pending of={query} source={site.home.name} />;
-  const { rows, isComplete } = view.positions;
+  const { rows = [], shown = [], pages = 0, isComplete } = view;
+  const turn = (by: number) => (): void => {
+    paging.value = { address, page: page + by };
+  };
   const update = view.nodePool.update ?? view.cos.pool.update;
   return (
     <>
@@ -83,7 +95,18 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
               {isComplete && rows.length === 0 && (
                 <p class="muted">{t("You have nothing staked and nothing to claim.")}</p>
               )}
-              <Positions rows={rows} now={view.now} />
+              <Positions rows={shown} now={view.now} />
+              {pages > 1 && (
+                <div class="row">
+                  <button class="plain" disabled={page === 0} onClick={turn(-1)}>
+                    {t("Previous page")}
+                  </button>
+                  <span>{`${page + 1} / ${pages}`}</span>
+                  <button class="plain" disabled={page + 1 >= pages} onClick={turn(1)}>
+                    {t("Next page")}
+                  </button>
+                </div>
+              )}
             </Section>
           )}
           <Totals site={site} view={view} />

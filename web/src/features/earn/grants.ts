@@ -1,6 +1,6 @@
 import { MERKLE_AIRDROP } from "../../../../protocol/abi/merkleAirdrop";
 import { VESTING } from "../../../../protocol/abi/vesting";
-import type { AirdropFileEntry } from "../../../../protocol/token/airdropList";
+import type { AirdropClaim } from "../../../../protocol/token/airdrop";
 import { ask } from "../../../../sdk/site/server";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
@@ -38,10 +38,7 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
 
 /** Returns an account's unclaimed airdrops, based on the airdrop lists that the server has. */
 export async function airdropsOf(site: Site, account: string, now: bigint): Promise<readonly Position[]> {
-  const listed = await ask<readonly (AirdropFileEntry & { readonly root: string })[]>(
-    site.server,
-    `/airdrops/${account}`,
-  );
+  const listed = await ask<readonly AirdropClaim[]>(site.server, `/airdrops/${account}`);
   if (listed.length === 0) return [];
   const contract = site.contract("MerkleAirdrop", MERKLE_AIRDROP);
   return gather(upTo(await contract.read("roundCount")), async (round) => {

@@ -41,6 +41,8 @@ export interface Pool {
   /** The total staked in all positions, in wei of the native token or of COS. */
   readonly locked: bigint;
   readonly syncedAt: bigint;
+  /** A node's lock period, or the cooldown of a flexible stake. */
+  readonly waitSeconds: bigint;
   /**
    * The transaction that settles expired positions. It is set only if so many have expired that it must be sent before
    * anyone can stake or claim.
@@ -50,12 +52,13 @@ export interface Pool {
 
 export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Promise<Pool> {
   const client = kind === "node" ? site.client(NodeStakingClient) : site.client(COSStakingClient);
-  const [state, cap] = await Promise.all([client.state(), client.rewardCap()]);
+  const wait = client instanceof NodeStakingClient ? client.lockSeconds() : client.cooldownSeconds();
+  const [state, cap, waitSeconds] = await Promise.all([client.state(), client.rewardCap(), wait]);
   const { rewardRate: rate, paidRate, fundedUntil, totalWeight: weight, totalStaked: locked, syncedAt } = state;
   const update = state.needsUpdate
     ? { label: t("Update pool"), call: callOn(site.home, client.prepareUpdate()) }
     : undefined;
-  return { kind, client, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
+  return { kind, client, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, waitSeconds, update };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { REVENUE_SPLITTER } from "../../../../protocol/abi/revenueSplitter";
 import type { PreparedCall } from "../../../../sdk/chain/preparedCall";
 import { COSStakingClient } from "../../../../sdk/staking/cosStakingClient";
-import { NODE_KINDS, NodeStakingClient } from "../../../../sdk/staking/nodeStakingClient";
+import { NODE_KINDS, NodeStakingClient, type NodeState } from "../../../../sdk/staking/nodeStakingClient";
 import { NEVER, type StakePosition } from "../../../../sdk/staking/stakePoolClient";
 import { eventsOf, type Found } from "../../chain/events";
 import { callOn } from "../../chain/chain";
@@ -11,7 +11,7 @@ import { NODE_NAMES, type Pool } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { t } from "../../ui/language";
-import { amountText, dayText, durationText, isSameAddress, momentText } from "../../ui/text";
+import { amountText, dayText, durationText, momentText } from "../../ui/text";
 import type { Action } from "../../chain/transact";
 
 /**
@@ -19,59 +19,93 @@ import type { Action } from "../../chain/transact";
  */
 const NEWEST = 32n;
 /**
- * Maximum number of pages of staking events to read from the indexer. Only the account itself can add to those events.
+ * The number of staking events in a page of the indexer, and the pages of a full query. Only the account itself can add
+ * to those events.
  */
-const PAGES = 40;
+const EVENTS = { perPage: 100, pages: 100 } as const;
 /** Maximum number of weekly revenue periods that one transaction settles. */
 const WEEKS_AT_ONCE = 100;
 
-/** Returns an account's node stakes or COS stakes that still hold funds or rewards, and their share of the revenue. */
-export async function stakesOf(site: Site, pool: Pool, account: string): Promise<Found<Position>> {
-  const { rows: numbers, isComplete } = await numbersOf(site, pool, account);
-  const [stakes, revenue] = await Promise.all([
-    gather(numbers, (number) => stakeOf(site, pool, account, number)),
-    numbers.length === 0 ? [] : revenueOf(site, pool, account, numbers),
-  ]);
-  return { rows: [...stakes, ...revenue], isComplete };
+/** A position in one of the pools. */
+export interface Stake {
+  readonly pool: Pool;
+  readonly position: StakePosition;
+  readonly name: string | undefined;
+  readonly nodeState: NodeState | undefined;
+  /** The reward so far. It is an estimate until the position is settled. */
+  readonly reward: bigint;
+  /** True if it holds no funds or rewards, and needs no explanation. */
+  readonly isEmpty: boolean;
 }
 
-/** Finds the IDs of an account's staking positions. The contracts cannot list positions by owner. */
-async function numbersOf(site: Site, { kind, client }: Pool, account: string): Promise<Found<bigint>> {
+/**
+ * Returns an account's node stakes or COS stakes, newest first. The contracts cannot list positions by owner, so the
+ * indexer names the older ones.
+ */
+export async function stakesOf(
+  site: Site,
+  pool: Pool,
+  account: string,
+  isFull: boolean,
+): Promise<Found<Stake> & { readonly hasMore: boolean }> {
+  const { kind, client } = pool;
   const last = await client.lastPositionId();
   const older =
     last > NEWEST
-      ? await eventsOf(site, account, kind === "node" ? "NodePledged" : "Pledged", PAGES)
+      ? await eventsOf(
+          site,
+          account,
+          kind === "node" ? "NodePledged" : "Pledged",
+          isFull ? EVENTS.pages : 1,
+          EVENTS.perPage,
+        )
       : { rows: [], isComplete: true };
-  const candidates = [
-    ...upTo(NEWEST).map((back) => last - back),
-    ...older.rows.map(({ args }) => BigInt(args.position)),
-  ];
-  const rows = await gather(
-    [...new Set(candidates)].filter((number) => number > 0n && number <= last),
-    async (number) => (isSameAddress(await client.ownerOf(number), account) ? [number] : []),
-  );
-  return { rows, isComplete: older.isComplete };
+  const newest = upTo(NEWEST).map((back) => last - back);
+  const candidates = new Set([...newest, ...older.rows.map(({ args }) => BigInt(args.position))]);
+  const existing = [...candidates].filter((number) => number > 0n && number <= last);
+  const positions = await client.positionsOf(account, existing);
+  const rows = await Promise.all(positions.map((position) => stakeOf(site, pool, position)));
+  const hasMore = !isFull && !older.isComplete && older.rows.length === EVENTS.perPage;
+  return { rows, hasMore, isComplete: older.isComplete || hasMore };
 }
 
-async function stakeOf(site: Site, pool: Pool, account: string, number: bigint): Promise<readonly Position[]> {
-  const { client, now } = pool;
+async function stakeOf(site: Site, pool: Pool, position: StakePosition): Promise<Stake> {
+  const nodes = pool.kind === "node" ? site.client(NodeStakingClient) : undefined;
+  const [reward, nodeState, kind] = await Promise.all([
+    accrued(pool, position),
+    nodes?.stateOf(position.id),
+    nodes?.kindOf(position.id),
+  ]);
+  const name = kind === undefined ? t("Stake") : NODE_NAMES[NODE_KINDS.indexOf(kind)];
+  const isEmpty = position.principal === 0n && reward === 0n && nodeState !== "slashed";
+  return { pool, position, name, nodeState, reward, isEmpty };
+}
+
+/**
+ * Returns the row of a stake, unless it is empty.
+ * @param isExact Simulates the claim of a position that has ended but is not settled yet, which takes a request.
+ */
+export async function stakeRow(
+  site: Site,
+  account: string,
+  stake: Stake,
+  isExact: boolean,
+): Promise<readonly Position[]> {
+  if (stake.isEmpty) return [];
+  const { pool, position, name, nodeState } = stake;
+  const { client, now, waitSeconds } = pool;
+  const { id: number, principal, end, withdrawableAt: freeAt, isSettled } = position;
   const isNode = pool.kind === "node";
+  const isSlashed = nodeState === "slashed";
   const nodes = site.client(NodeStakingClient);
   const cosPool = site.client(COSStakingClient);
-  const [position, nodeState, name, waitSeconds] = await Promise.all([
-    client.position(number),
-    isNode ? nodes.stateOf(number) : undefined,
-    isNode ? nodes.kindOf(number).then((kind) => NODE_NAMES[NODE_KINDS.indexOf(kind)]) : t("Stake"),
-    isNode ? nodes.lockSeconds() : cosPool.cooldownSeconds(),
-  ]);
-  const { principal, end, withdrawableAt: freeAt } = position;
-  const isClaimable = now >= end && (position.isSettled || pool.update === undefined);
-  const reward = isClaimable ? await client.claimableReward(number) : await accrued(pool, position);
-  const isSlashed = nodeState === "slashed";
-  if (principal === 0n && reward === 0n && !isSlashed) return [];
+  const isClaimable = now >= end && (isSettled || pool.update === undefined);
+  const isSimulated = isClaimable && !isSettled && isExact;
+  const reward = isSimulated ? await client.claimableReward(number) : stake.reward;
 
   const held = amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos);
-  const earned = amountText(reward, site.cos);
+  const amount = amountText(reward, site.cos);
+  const earned = isClaimable && !isSettled && !isSimulated ? `≈ ${amount}` : amount;
   const act = (isPossible: boolean, label: string, call: PreparedCall): Action | undefined =>
     isPossible ? { label, call: callOn(site.home, call) } : undefined;
   const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), client.prepareClaim(number, account));
@@ -129,12 +163,15 @@ async function accrued(pool: Pool, { id, start, end, weight, isSettled }: StakeP
   return synced + (pool.paidRate * seconds * weight) / pool.weight;
 }
 
-function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bigint[]): Promise<readonly Position[]> {
+/** Returns the revenue that some stakes can claim. The contract reveals it only by simulating each claim. */
+export function revenueOf(site: Site, account: string, stakes: readonly Stake[]): Promise<readonly Position[]> {
   const splitter = site.contract("RevenueSplitter", REVENUE_SPLITTER);
-  const [index, name] = pool.kind === "node" ? [0, t("node")] : [1, t("stake")];
-  return gather(pool.update === undefined ? site.tokensOn(site.home) : [], async (token) => {
+  const claimants = stakes.filter(({ pool }) => pool.update === undefined);
+  return gather(claimants.length === 0 ? [] : site.tokensOn(site.home), async (token) => {
     if ((await splitter.read("outstanding", [token.address])) === 0n) return [];
-    return gather(numbers, async (number): Promise<readonly Position[]> => {
+    return gather(claimants, async ({ pool, position: { id: number } }): Promise<readonly Position[]> => {
+      const index = pool.kind === "node" ? 0 : 1;
+      const name = pool.kind === "node" ? t("node") : t("stake");
       const args = [index, number, token.address, account] as const;
       const due = await splitter.read("claim", args, account).catch(asReverted);
       const names = {

@@ -1,15 +1,18 @@
 import { chainSeconds } from "../../../../sdk/site/server";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { DueStakes } from "../earn/DueStakes";
 import { chatNote } from "../../account/chatAccount";
 import { dueEntries } from "../../account/dueEntries";
 import { NotificationSwitch } from "../../account/NotificationSwitch";
 import { Positions } from "../../account/Positions";
 import { useAccountSummary } from "../../account/accountSummary";
-import { useCachedQuery } from "../../chain/queries";
+import type { Found } from "../../chain/events";
+import type { Position } from "../../chain/position";
+import { useCachedQuery, type QueryResult } from "../../chain/queries";
 import type { InboxEntry } from "../../chain/webApps";
 import { t } from "../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../ui/parts";
-import { readStaking } from "../earn/stakingView";
+import { usePositions } from "../earn/usePositions";
 import { OpenTables } from "../play/OpenTables";
 import { useWaiting } from "../wallet/useWaiting";
 import { EntryCard } from "./EntryCard";
@@ -21,10 +24,11 @@ export const InboxPage = () => <AccountFrame title={t("Inbox")} Content={Inbox} 
 /** Reads the withdrawals, refunds and rewards that the account can claim now. */
 function useClaims({ user }: AccountProps) {
   const { site, address } = user;
-  const readStakes = async () => (await readStaking(site, address)).positions;
-  const stakes = { name: site.home.name, ...useCachedQuery(`claimable ${address}`, readStakes, { topics: [address] }) };
-  const queries = [...useWaiting(user), stakes];
-  return { queries, rows: queries.flatMap(({ value }) => value?.rows.filter(({ action }) => action) ?? []) };
+  const waiting = useWaiting(user);
+  const stakes = { name: site.home.name, ...usePositions(site, address) };
+  const dueIn = ({ value }: QueryResult<Found<Position>>) => value?.rows.filter(({ action }) => action) ?? [];
+  const due = { waiting: waiting.flatMap(dueIn), stakes: dueIn(stakes) };
+  return { ...due, queries: [...waiting, stakes], rows: [...due.waiting, ...due.stakes], pages: stakes.value?.pages };
 }
 
 function useUnsolicited(account: string) {
@@ -42,6 +46,7 @@ function Inbox({ user }: AccountProps) {
   const queries = [...claims.queries, unsolicited];
   const failed = new Map(queries.filter(({ failure }) => failure).map((query) => [query.name, query]));
   const isLoading = queries.some(({ value, failure }) => (value ?? failure) === undefined);
+  const now = BigInt(chainSeconds(user.site.network));
   const isEmpty = [due, tables, claims.rows, unsolicited.value ?? []].every(({ length }) => length === 0);
   return (
     <div class="column">
@@ -49,7 +54,8 @@ function Inbox({ user }: AccountProps) {
       <Entries of={due} />
       {claims.rows.length > 0 && (
         <Section title={t("Ready to claim")}>
-          <Positions rows={claims.rows} now={BigInt(chainSeconds(user.site.network))} />
+          <Positions rows={claims.waiting} now={now} />
+          <DueStakes rows={claims.stakes} now={now} pages={claims.pages} />
         </Section>
       )}
       {Boolean(unsolicited.value?.length) && (

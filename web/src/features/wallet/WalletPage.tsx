@@ -1,3 +1,5 @@
+import { DueStakes } from "../earn/DueStakes";
+import { usePositions } from "../earn/usePositions";
 import "./wallet.css";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { Positions } from "../../account/Positions";
@@ -56,11 +58,10 @@ function Wallet({ user }: AccountProps) {
   const places = useAssets(user);
   const waiting = useWaiting(user);
   const inApps = useAppBalances(user);
-  const readLocked = async () => (await (await import("../earn/stakingView")).readStaking(site, address)).positions;
-  const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
+  const locked = { name: site.home.name, ...usePositions(site, address) };
   const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, ...inApps];
   const isShown = useArmed(TIMEOUT_MS) || results.every(({ value, failure }) => (value ?? failure) !== undefined);
-  const isWhole = results.every(({ value }) => value !== undefined);
+  const isWhole = results.every(({ value }) => value !== undefined) && !locked.value?.hasMore;
   const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
   const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
   const held = [...places, ...inApps].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
@@ -100,7 +101,7 @@ function Wallet({ user }: AccountProps) {
               <Holdings title={link} amounts={value && sumsOf(value.rows)} always={none} />
             ))}
           </ul>
-          <Positions rows={due} now={now} />
+          <DueStakes rows={due} now={now} pages={locked.value?.pages} />
           {results.some(({ value }) => value?.isComplete === false) && (
             <p class="note">{t("The indexer’s data is incomplete, so some of your assets may be missing.")}</p>
           )}
