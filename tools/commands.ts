@@ -33,6 +33,7 @@ export const COMMANDS = {
     start: [...PLAIN, "tools/bench/start.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
     trial: [...PLAIN, "tools/bench/trial.ts"],
+    breadth: [...HARDHAT, "tools/breadth/runBreadth.ts"],
     soak: [...PLAIN, "tools/bench/soak.ts"],
   },
   fuzz: {
