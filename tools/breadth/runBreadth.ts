@@ -8,6 +8,7 @@ import { EXEMPTIONS } from "./exemptions";
 import { fullFileServer } from "./fullFileServer";
 import { fullIndexer } from "./fullIndexer";
 import { fullRelay } from "./fullRelay";
+import { fullSequencer } from "./fullSequencer";
 import { largeAccount } from "./largeAccount";
 import { longHistory } from "./longHistory";
 import { oldChain } from "./oldChain";
@@ -25,6 +26,7 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
   "sending-tasks": sendingTasks,
   "large-account": largeAccount,
   "long-history": longHistory,
+  sequencer: fullSequencer,
   indexer: fullIndexer,
   "file-server": fullFileServer,
   chat: fullRelay,

@@ -136,4 +136,10 @@ export class Contract<Abi extends AbiTypes> {
   async read<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name> = [], from?: string) {
     return this.abi.decodeReturned(method, await simulate(this.chain, this.call(method, args), from));
   }
+
+  /** Like {@link read}, but through the given reader. */
+  async readWith<Name extends FunctionName<Abi>>(reader: ChainReader, method: Name, args: Args<Abi, Name>) {
+    const { to, data } = this.call(method, args);
+    return this.abi.decodeReturned(method, await reader.call({ to, data }));
+  }
 }

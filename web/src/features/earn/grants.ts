@@ -2,6 +2,7 @@ import { MERKLE_AIRDROP } from "../../../../protocol/abi/merkleAirdrop";
 import { VESTING } from "../../../../protocol/abi/vesting";
 import type { AirdropClaim } from "../../../../protocol/token/airdrop";
 import { ask } from "../../../../sdk/site/server";
+import { listReaderOf } from "../../chain/batchedReads";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -41,10 +42,12 @@ export async function airdropsOf(site: Site, account: string, now: bigint): Prom
   const listed = await ask<readonly AirdropClaim[]>(site.server, `/airdrops/${account}`);
   if (listed.length === 0) return [];
   const contract = site.contract("MerkleAirdrop", MERKLE_AIRDROP);
+  const reader = listReaderOf(site.home);
   return gather(upTo(await contract.read("roundCount")), async (round) => {
-    const { root, start, end } = await contract.read("roundOf", [round]);
+    const { root, start, end } = await contract.readWith(reader, "roundOf", [round]);
     const entry = listed.find((each) => each.root === root);
-    if (entry === undefined || now >= end || (await contract.read("isClaimed", [round, entry.index]))) return [];
+    if (entry === undefined || now >= end || (await contract.readWith(reader, "isClaimed", [round, entry.index])))
+      return [];
     const amount = amountText(BigInt(entry.amount), site.cos);
     const call = contract.call("claim", [round, entry.index, BigInt(entry.amount), entry.proof]);
     return [

@@ -4,6 +4,7 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { ITEM_LOCKBOX } from "../../../../protocol/abi/itemLockbox";
 import type { SentItem } from "../../../../protocol/apps/items/itemBridgeApi";
 import { ITEM_GAS, itemDelivery } from "../../../../protocol/apps/items/itemTransfer";
+import { listReaderOf } from "../../chain/batchedReads";
 import { emittedIn } from "../../chain/emitted";
 import { Contract, simulate, type Chain } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
@@ -137,7 +138,7 @@ export function itemBridgeTransfersOf(
     // Verify the indexer's data on-chain. The bridge stores no entry for a fabricated or reclaimed transfer.
     const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
     const [isRecorded, progress] = await Promise.all([
-      endOn(from).read("isRecorded", record),
+      endOn(from).readWith(listReaderOf(from), "isRecorded", record),
       messageProgress(from, to, sendId),
     ]);
     (progress?.isFinished ? site.finished : site.awaited).add(sendId);

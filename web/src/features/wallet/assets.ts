@@ -1,8 +1,8 @@
 import { ZeroAddress } from "ethers";
 import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
 import { QSC } from "../../../../protocol/abi/qsc";
-import { batchedReader } from "../../../../sdk/chain/batchedReader";
-import { Contract, requireOnBoth, type Chain, readerOf } from "../../chain/chain";
+import { listReaderOf } from "../../chain/batchedReads";
+import { Contract, requireOnBoth, type Chain } from "../../chain/chain";
 import { eventsOf, type Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
 import { itemUnit } from "../../chain/itemName";
@@ -130,9 +130,8 @@ export async function itemsOf(site: Site, chain: Chain, account: string): Promis
   if (address === undefined) return { rows: [], isComplete: true };
   const assets = new Contract(chain, address, GAME_ASSETS);
   const { rows: ids, isComplete } = await (remote?.idsOf ?? itemIdsOf)(site, account);
-  const reader = batchedReader(readerOf(chain));
-  const read = async (method: "balanceOf" | "transferableOf", id: string): Promise<bigint> =>
-    BigInt(await reader.call(assets.call(method, [account, BigInt(id)])));
+  const read = (method: "balanceOf" | "transferableOf", id: string): Promise<bigint> =>
+    assets.readWith(listReaderOf(chain), method, [account, BigInt(id)]);
   const rows = await gather(ids, async (id): Promise<readonly ItemBalance[]> => {
     const amount = await read("balanceOf", id);
     if (amount === 0n) return [];

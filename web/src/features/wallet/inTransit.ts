@@ -3,6 +3,7 @@ import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
 import { exitBytes } from "../../../../sdk/layer2/exit";
 import type { LeafNamed } from "../../../../sdk/layer2/sequencerApi";
 import { askSponsor } from "../../../../sdk/site/sponsor";
+import { listReaderOf } from "../../chain/batchedReads";
 import { emittedIn } from "../../chain/emitted";
 import { amountOf, gather, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
@@ -93,8 +94,11 @@ async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
   const id = exit.kind === "Exit" ? keccak256(exitBytes(exit)) : exit.index;
   if (site.finished.has(id)) return true;
   const vault = vaultOf(site);
+  const reader = listReaderOf(site.home);
   const [payer, isClaimed] =
-    typeof id === "string" ? await vault.read("fillOf", [id]) : [ZeroAddress, await vault.read("isClaimed", [id])];
+    typeof id === "string"
+      ? await vault.readWith(reader, "fillOf", [id])
+      : [ZeroAddress, await vault.readWith(reader, "isClaimed", [id])];
   if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
   return site.finished.has(id);
 }

@@ -1,4 +1,5 @@
 import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
+import { listReaderOf } from "../../chain/batchedReads";
 import { Contract, type Chain } from "../../chain/chain";
 import { eventsOf } from "../../chain/events";
 import { itemName } from "../../chain/itemName";
@@ -29,7 +30,7 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
     gather(tokens, async (token) => {
       // The vault's ABI works for all of these contracts, because they share the `Payouts` functions.
       const payer = new Contract(chain, address, ROLLUP_VAULT);
-      const amount = await payer.read("owed", [account, token.address]);
+      const amount = await payer.readWith(listReaderOf(chain), "owed", [account, token.address]);
       const title = t("{amount} on {name}", { amount: amountText(amount, token), name: chain.name });
       const action = {
         label: t("Withdraw {amount}", { amount: amountText(amount, token) }),
@@ -55,7 +56,7 @@ async function owedItems(site: Site, account: string): Promise<readonly Position
   const vault = site.contract("RollupVault", ROLLUP_VAULT);
   const { rows } = await eventsOf(site, account, "ItemsOwed", 1);
   return gather([...new Set(rows.map(({ args }) => BigInt(args.id)))], async (id) => {
-    const amount = await vault.read("owedItems", [account, id]);
+    const amount = await vault.readWith(listReaderOf(site.home), "owedItems", [account, id]);
     const title = `${amount} × ${await itemName(site, id)}`;
     const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };
     return amount === 0n

@@ -1,7 +1,7 @@
 import { dataSlice } from "ethers";
 import { LOCKBOX } from "../../../../../protocol/abi/lockbox";
 import { BridgeRoute } from "../../../../../sdk/bridge/bridgeRoute";
-import { bridgeOf, gatewayOf } from "../../../chain/bridge";
+import { bridgeOf, listedProgress } from "../../../chain/bridge";
 import { emittedIn } from "../../../chain/emitted";
 import { callOn, type Chain } from "../../../chain/chain";
 import { eventsOf, type Found } from "../../../chain/events";
@@ -104,7 +104,7 @@ type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
  * Reads a cross-chain message's status from the source and target chains. Returns undefined if the message has failed.
  */
 export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
-  const status = await gatewayOf(from).progress(id, gatewayOf(to));
+  const status = await listedProgress(from, to, id);
   if (status === "succeeded") return { state: t("Arrived."), isFinished: true };
   if (status === "unknown") {
     return { state: t("This transfer cannot be found on {name} right now.", { name: from.name }) };
