@@ -2,7 +2,7 @@ import { createReadStream, existsSync, statfsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Readable, pipeline as connect } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { constants, createGunzip, createGzip } from "node:zlib";
+import { constants, createGunzip, createGzip, type ZlibOptions } from "node:zlib";
 import * as z from "zod";
 import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
@@ -19,8 +19,14 @@ import { decrypt, encrypt, type DerivedKeys } from "./encryption";
 
 const MAX_RECORD_BYTES = 65_536;
 const PIECE_BYTES = 1_048_576;
+/** Another thread decompresses this much while files are written. */
+const READ_AHEAD_BYTES = 4 * PIECE_BYTES;
 /** Disk space that a backup leaves free, because the running program stops if it cannot write. */
 const RESERVED_BYTES = 256_000_000;
+
+const UTF8 = new TextDecoder();
+// On Windows, a colon selects a drive or a stream, and trailing dots and spaces are ignored.
+const UNSAFE_PART = process.platform === "win32" ? /^$|[. ]$|[:\\\p{Cc}]/u : /^\.{0,2}$|[\\\p{Cc}]/u;
 
 const versioned = z.object({ version: z.string().regex(/^\d+\.\d+\.\d+/) });
 const storeCodec = z.object({ title: z.string(), holds: z.array(z.string()) });
@@ -53,9 +59,7 @@ export interface ArchivedFile {
 
 /** Returns true if a name stays inside the folder that it is resolved against. */
 function isSafeName(name: string): boolean {
-  // On Windows, a colon selects a drive or a stream, and trailing dots and spaces are ignored.
-  const unsafe = process.platform === "win32" ? /^$|[. ]$|[:\\\p{Cc}]/u : /^\.{0,2}$|[\\\p{Cc}]/u;
-  return !name.split("/").some((part) => unsafe.test(part));
+  return !name.split("/").some((part) => UNSAFE_PART.test(part));
 }
 
 export const backupFailed = (message: string, cause?: unknown): RelayerError =>
@@ -157,8 +161,8 @@ export async function readArchive(
   take: (file: ArchivedFile, manifest: Manifest) => Promise<void>,
 ): Promise<Manifest> {
   const file = createReadStream(path, { highWaterMark: PIECE_BYTES });
-  const gunzip = createGunzip({ chunkSize: PIECE_BYTES });
-  const plain = connect(Readable.from(decrypt(file, password, keys)), gunzip, () => undefined);
+  const gunzip = createGunzip({ chunkSize: PIECE_BYTES, highWaterMark: READ_AHEAD_BYTES } as ZlibOptions);
+  const plain = connect(Readable.from(decrypt(file, password, keys), { highWaterMark: 2 }), gunzip, () => undefined);
   try {
     const input = new ByteReader(plain);
     const manifest = await readManifest(input);
@@ -170,17 +174,14 @@ export async function readArchive(
       const hasPlace = store === undefined ? !names.has(name) : manifest.stores?.[store] !== undefined;
       if (!isSafeName(name) || !hasPlace) throw damagedBackup(`it has the invalid path ${JSON.stringify(name)}`);
       if (store === undefined) names.add(name);
-      let left = entry.size;
-      const pieces = async function* (): AsyncGenerator<Uint8Array> {
-        while (left > 0) {
-          signal.throwIfAborted();
-          const piece = await input.exactly(Math.min(left, PIECE_BYTES));
-          left -= piece.length;
-          yield piece;
-        }
-      };
-      await take({ ...entry, bytes: pieces() }, manifest);
-      for await (const unread of pieces()) void unread;
+      signal.throwIfAborted();
+      if (entry.size <= PIECE_BYTES) {
+        await take({ ...entry, bytes: [await input.exactly(entry.size)] }, manifest);
+        continue;
+      }
+      const unread = { bytes: entry.size };
+      await take({ ...entry, bytes: piecesOf(input, unread, signal) }, manifest);
+      for await (const piece of piecesOf(input, unread, signal)) void piece;
     }
     if ((await input.upTo(1)).length > 0) throw damagedBackup("it has data after its end");
     if (!names.has(manifest.config)) throw damagedBackup("it has no configuration file");
@@ -192,6 +193,20 @@ export async function readArchive(
   } finally {
     plain.destroy();
     file.destroy();
+  }
+}
+
+/** Yields the rest of a large file, and counts down its unread bytes. */
+async function* piecesOf(
+  input: ByteReader,
+  unread: { bytes: number },
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  while (unread.bytes > 0) {
+    signal.throwIfAborted();
+    const piece = await input.exactly(Math.min(unread.bytes, PIECE_BYTES));
+    unread.bytes -= piece.length;
+    yield piece;
   }
 }
 
@@ -215,7 +230,7 @@ async function readRecord(input: ByteReader): Promise<Buffer> {
 /** Decodes JSON from a backup. Throws BACKUP_DAMAGED if it does not match the codec. */
 export function parseRecord<Codec extends z.ZodType>(codec: Codec, json: Uint8Array): z.output<Codec> {
   try {
-    return codec.parse(JSON.parse(new TextDecoder().decode(json)));
+    return codec.parse(JSON.parse(UTF8.decode(json)));
   } catch (error) {
     throw damagedBackup("one of its records is malformed", error);
   }

@@ -20,6 +20,8 @@ const MAGIC = Buffer.from("COSBACK\n", "latin1");
 const FORMAT = 2;
 const AT = { format: 8, cost: 12, salt: 16, confirmation: 32, hash: 48, end: 64 } as const;
 const CHUNK_BYTES = 65_536;
+/** Decompressing a piece takes a trip to another thread, so chunks are passed on together. */
+const CHUNKS_AT_ONCE = 16;
 const TAG_BYTES = 16;
 const KEY_BYTES = 32;
 /** The same cost as that of keystores. The maximum keeps a hostile header from demanding more than 1 GiB of memory. */
@@ -106,10 +108,12 @@ export async function* decrypt(
       "The password does not open this backup. Use the password or the password file that made it.",
     );
   }
+  const ready: Buffer[] = [];
   for (let index = 0n, isLast = false; !isLast; index++) {
     const chunk = await input.upTo(CHUNK_BYTES + TAG_BYTES);
     isLast = chunk.length < CHUNK_BYTES + TAG_BYTES;
-    yield decryptChunk(chunk, key, nonceOf(index, isLast));
+    ready.push(decryptChunk(chunk, key, nonceOf(index, isLast)));
+    if (isLast || ready.length === CHUNKS_AT_ONCE) yield Buffer.concat(ready.splice(0));
   }
 }
 

@@ -64,6 +64,8 @@ export const badFiles: Fixture = {
     }
     const seen = new Set<string>();
     for (const scenario of SCENARIOS.toReversed()) {
+      // With `--all`, the task refuses a file before it reads it.
+      if (titleOf(scenario) === "market:cancel for all orders") continue;
       for (const { name, description = "" } of Object.values(hre.tasks[scenario.command]?.paramDefinitions ?? {})) {
         // Tasks that share a parameter also share its reader.
         // A task reads a password only for a keystore without an address, and does so as the programs do.

@@ -47,8 +47,8 @@ async function resultsOf(name: string, { usual, unit, run }: Fixture): Promise<r
       seed: options.seed,
       async measure(row, work) {
         const outcome = await work().catch((error: Error) => ({ error: error.message.slice(0, 300) }));
-        const result = results.getOrInsert(row.name, { ...row, fixture: name, outcomes: [] });
-        result.outcomes.push(outcome);
+        const result = { ...row, fixture: name, outcomes: [...(results.get(row.name)?.outcomes ?? []), outcome] };
+        results.set(row.name, result);
         console.log(`  ${describeResult(result)}`);
       },
     });
