@@ -56,7 +56,7 @@ withLogParam(
       );
     }
     if (!complete) acceptWithoutLogs(session, args, "unexpected role members");
-    say(`All ${rows.length} role assignments match deploy/roles/roles.ts`);
+    say(`All ${rows.length} role assignments match deploy/roles/roles.ts and the deployment file`);
     await session.said();
     return { ...table, suspensions };
   });

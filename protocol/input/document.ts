@@ -11,7 +11,7 @@ import {
 } from "yaml";
 import type * as z from "zod";
 import { counted } from "../counted";
-import { exceededLimit } from "./documentLimits";
+import { exceededByAliases, exceededLimit } from "./documentLimits";
 import { InputError, tryParse } from "./inputError";
 import { schemaProblems, type KeyPath } from "./schemaProblems";
 import { cleanText, requireDecoded } from "./text";
@@ -39,7 +39,7 @@ const SYNTAX_ADVICE = {
 } as const;
 
 /** The number of problems that an error lists, and the length at which it cuts off a key. */
-const MAX_PROBLEMS = 20;
+const MAX_PROBLEMS = 10;
 const MAX_KEY_LENGTH = 80;
 
 const BACKSLASH = "in double quotes, a backslash starts an escape. Write a path with / instead.";
@@ -124,12 +124,22 @@ class Source {
       },
     });
     if (problems.length > 0) throw new DocumentError(problems);
+    const value = this.resolved();
+    const exceeded = exceededByAliases(value);
+    if (exceeded !== undefined) throw this.aliasError(exceeded);
+    return value;
+  }
+
+  private resolved(): unknown {
     try {
-      return this.document.toJS() || {};
+      return this.document.toJS({ maxAliasCount: -1 }) || {};
     } catch {
-      const message = `not YAML: an alias, which starts with *, cannot be resolved. ${SYNTAX_ADVICE.YAML}`;
-      throw new DocumentError([{ line: this.lineAt(this.text.search(/[:-] +\*/)), path: "", message }]);
+      throw this.aliasError(`not YAML: an alias, which starts with *, cannot be resolved. ${SYNTAX_ADVICE.YAML}`);
     }
+  }
+
+  private aliasError(message: string): DocumentError {
+    return new DocumentError([{ line: this.lineAt(this.text.search(/[:-] +\*|\[\*/)), path: "", message }]);
   }
 
   /** Returns the line of the last key of `path` that the document has. */

@@ -1,4 +1,4 @@
-import { JSONParser } from "@streamparser/json";
+import { JSONParser, TokenType } from "@streamparser/json";
 import { decodeChunks } from "../../protocol/input/decodeText";
 import { formatLimit } from "../../protocol/input/limits";
 import { requireDecoded } from "../../protocol/input/text";
@@ -13,8 +13,9 @@ import { AirdropTree } from "./airdropTree";
 
 const FORMAT = 2;
 const ENTRIES_PER_CHUNK = 1_000;
-/** This bounds the nesting and the length of a value, and so the parser's memory. */
+/** This bounds the length of a value, and so the parser's memory. */
 const MAX_ENTRY_CHARACTERS = 100_000;
+const MAX_DEPTH = 64;
 
 const ADDRESS = /^0x[\da-f]{40}$/i;
 /** Matches only amounts below 2^256. */
@@ -61,6 +62,12 @@ export async function readTreeFile(path: string): Promise<AirdropTree> {
   const stated = new Map<unknown, unknown>();
   let unusedCharacters = 0;
   const parser = new JSONParser({ paths: ["$.format", "$.root", "$.total", "$.entries.*"], keepStack: false });
+  let depth = 0;
+  parser.onToken = ({ token }) => {
+    if (token === TokenType.LEFT_BRACE || token === TokenType.LEFT_BRACKET) depth += 1;
+    if (token === TokenType.RIGHT_BRACE || token === TokenType.RIGHT_BRACKET) depth -= 1;
+    if (depth > MAX_DEPTH) throw tooLarge(MAX_DEPTH, "levels of nesting");
+  };
   parser.onValue = ({ key, value, stack }) => {
     unusedCharacters = 0;
     if (key === "format") requireKnown(value);

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { DocumentError, lineOfKey, parseDocument, type DocumentProblem } from "../../protocol/input/document";
 import { InputError, tryParse } from "../../protocol/input/inputError";
-import { readUserText } from "../../sdk/store/userFile";
+import { readUserText, fileProblem, isMissingFile } from "../../sdk/store/userFile";
 import { RelayerError } from "../errors";
 import { exampleConfigLink, programCommand } from "../hints";
 
@@ -35,7 +35,7 @@ function readSettings(path: string, program: "relayer" | "site"): string {
   try {
     return readUserText(path, "document");
   } catch (error) {
-    if (error instanceof InputError) throw configError([`(file): ${path}: ${error.message}`], error);
+    if (!isMissingFile(error)) throw configError([`(file): ${path}: ${fileProblem(error)}`], error);
     const create = `Copy ${exampleConfigLink(program)} or run \`${programCommand(program, "init")}\``;
     throw configError([`(file): ${path} cannot be read. ${create}, or select another file with --config.`], error);
   }

@@ -39,6 +39,7 @@ export const isMissingFile = (error: unknown): boolean => (error as NodeJS.Errno
 
 /** Says why a file could not be read or used, in words that can follow its path and a colon. */
 export function fileProblem(error: unknown): string {
-  const { syscall, message } = error as NodeJS.ErrnoException;
+  const { syscall, code, message } = error as NodeJS.ErrnoException;
+  if (code === "EISDIR") return "this is a folder, so it cannot be read. Name a file.";
   return syscall === undefined ? message : "the file cannot be read. Check its path and permissions.";
 }

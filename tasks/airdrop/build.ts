@@ -6,7 +6,7 @@ import { cleanText } from "../../protocol/input/text";
 import { AirdropTree, type Keccak256 } from "../../runtime/airdrop/airdropTree";
 import { treeFileText } from "../../runtime/airdrop/treeFile";
 import { createKeccak256 } from "../../sdk/rules/engine/keccak256";
-import { print } from "../../sdk/terminal";
+import { print, printError } from "../../sdk/terminal";
 import { chunksAt } from "../inputFile";
 import { TaskError } from "../taskError";
 import { ListError } from "./list/listError";
@@ -33,6 +33,8 @@ export interface BuiltAirdrop {
 }
 
 const PREVIEW_ROWS = 5;
+const MANY_ROWS = 100_000;
+const PROGRESS_BYTES = 10_000_000;
 
 withJsonFlag(
   task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV file. The output is deterministic"),
@@ -53,6 +55,7 @@ withJsonFlag(
     }
     say(previewOf(list));
     const { entries } = list;
+    if (entries.length > MANY_ROWS && args.quiet !== true) printError("Building the tree...");
     const tree = new AirdropTree(entries, hash);
     await writeTaskFile(args.out, treeFileText(tree)).catch((cause: NodeJS.ErrnoException) => {
       if (cause.syscall === undefined) throw cause;
@@ -65,10 +68,22 @@ withJsonFlag(
     return { root: tree.root, total: `${entries.total}`, accounts: entries.length };
   });
 
-function readList({ csv, unit, decimalMark, accountColumn, amountColumn }: BuildArgs, hash: Keccak256): RecipientList {
+/** Passes on the chunks of a list, and says how much of a large one has been read. */
+function* withProgress(chunks: Iterable<Buffer>): Generator<Buffer> {
+  let bytes = 0;
+  for (const chunk of chunks) {
+    yield chunk;
+    bytes += chunk.length;
+    if (bytes % PROGRESS_BYTES < chunk.length) printError(`Read ${Math.floor(bytes / 1e6)} MB of the list...`);
+  }
+}
+
+function readList(args: BuildArgs, hash: Keccak256): RecipientList {
+  const { csv, unit, decimalMark, accountColumn, amountColumn } = args;
+  const chunks = chunksAt("csv", csv, "data");
   const options = { unit: unitOf(unit), decimalMark: decimalMarkOf(decimalMark), accountColumn, amountColumn };
   try {
-    return parseRecipientList(chunksAt("csv", csv, "data"), options, hash);
+    return parseRecipientList(args.quiet === true ? chunks : withProgress(chunks), options, hash);
   } catch (error) {
     if (!(error instanceof ListError)) throw error;
     throw new TaskError(`--csv ${csv}: the list cannot be used, so no tree was built.\n${error.message}`, error);

@@ -72,7 +72,8 @@ describe("readTreeFile", () => {
     ["has an entry that is not one", FILE.replace('["0x', 'null, ["0x'), "changed since"],
     ["is empty", "", "changed since"],
     ["is from a newer release", FILE.replace("airdrop-2", "airdrop-3"), "newer release"],
-    ["is deeply nested", "[".repeat(1_000_000), "limit of 100,000 characters"],
+    ["is deeply nested", "[".repeat(1_000_000), "limit of 64 levels"],
+    ["is small but deeply nested", "[".repeat(30_000) + "]".repeat(30_000), "limit of 64 levels"],
     ["has an endless string", `{"root":"${"a".repeat(1_000_000)}`, "limit of 100,000 characters"],
   ] as const) {
     it(`refuses a file that ${problem}`, async () => {

@@ -47,11 +47,15 @@ const storedScan = z.strictObject({
 export function fileScanCache(endpoint: string): ScanCache {
   const folder = join(userFolder("cache"), "logs");
   const pathOf = (filter: LogFilter): string =>
-    join(folder, `${hash("sha256", JSON.stringify([endpoint, filter.address, filter.topics]))}.json`);
-  const load = async (filter: LogFilter): Promise<Scan> =>
-    storedScan.parse(JSON.parse(await readFile(pathOf(filter), "utf8")));
+    join(folder, `${hash("sha256", JSON.stringify([endpoint, filter.address, filter.topics]))}.scan`);
+  // A file has the hash of its JSON on the first line, because a scan that lacks a log would still be valid JSON.
+  const load = async (filter: LogFilter): Promise<Scan | undefined> => {
+    const [checksum, json = ""] = (await readFile(pathOf(filter), "utf8")).split("\n");
+    return checksum === hash("sha256", json) ? storedScan.parse(JSON.parse(json)) : undefined;
+  };
   const save = async (filter: LogFilter, scan: Scan): Promise<void> => {
-    const text = JSON.stringify(scan, (_key, value: unknown) => (typeof value === "bigint" ? `${value}` : value));
+    const json = JSON.stringify(scan, (_key, value: unknown) => (typeof value === "bigint" ? `${value}` : value));
+    const text = `${hash("sha256", json)}\n${json}`;
     const path = pathOf(filter);
     await createFolder(nodeFileSystem, folder, 0o700);
     await replaceFile(nodeFileSystem, path, text, { temporary: `${path}.${process.pid}.tmp`, mode: 0o600 });

@@ -5,13 +5,16 @@ export interface BadLine {
 }
 
 const MAX_LINES = 20;
+/** With the text around it, a list of problems stays below 2 kB. */
+const MAX_CHARACTERS = 1_700;
 /** A list is read no further once it has this many problems. */
 const MAX_PROBLEMS = 1_000;
 
 function describe(problems: readonly BadLine[]): string {
   const shown = problems.slice(0, MAX_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
+  while (shown.length > 1 && shown.join("\n").length > MAX_CHARACTERS) shown.pop();
   const atLeast = problems.length === MAX_PROBLEMS ? "at least " : "";
-  const more = problems.length > MAX_LINES ? [`  and ${atLeast}${problems.length - MAX_LINES} more`] : [];
+  const more = problems.length > shown.length ? [`  and ${atLeast}${problems.length - shown.length} more`] : [];
   return [...shown, ...more].join("\n");
 }
 

@@ -95,6 +95,7 @@ describe("parseDocument: limits", () => {
   const EXCESSIVE: readonly (readonly [what: string, text: string, limit: string])[] = [
     ["nested brackets", "[".repeat(500_000) + "]".repeat(500_000), "64 levels"],
     ["nested braces", '{"a":'.repeat(100_000), "64 levels"],
+    ["aliases", `a: &a 1\nb: [${"*a,".repeat(201)}]`, "200 aliases"],
     ["nested lists", "- ".repeat(100_000), "64 levels"],
     ["nested keys", Array.from({ length: 70 }, (_, at) => `${" ".repeat(at)}a:\n`).join(""), "64 levels"],
     ["keys", keys(50_000), "5,000 keys"],
@@ -111,15 +112,22 @@ describe("parseDocument: limits", () => {
     });
   }
 
+  it("names the limits if an alias contains itself, or if aliases of aliases double the value each time", () => {
+    const doubling = Array.from({ length: 40 }, (_, at) => `k${at + 1}: &k${at + 1} [*k${at}, *k${at}]\n`);
+    for (const text of ["a: &a [*a]", `k0: &k0 1\n${doubling.join("")}`]) {
+      expect(problemsOf(text, "yaml").join()).to.contain("limit of 300,000 values or 64 levels");
+    }
+  });
+
   it("reads a document at the limit of nesting", () => {
     const text = `${"[ ".repeat(64)}1${"]".repeat(64)}`;
     expect(parseDocument(text, z.unknown(), "json")).to.deep.equal(JSON.parse(text));
   });
 
-  it("lists 20 problems and counts the others, and shortens a long key", () => {
+  it("lists ten problems and counts the others, and shortens a long key", () => {
     const problems = problemsOf(`${"k".repeat(900)}: 1\n${keys(99)}`);
-    expect(problems).to.have.length(21);
+    expect(problems).to.have.length(11);
     expect(problems[0]?.length).to.be.below(200);
-    expect(problems[20]).to.contain("80 more");
+    expect(problems[10]).to.contain("90 more");
   });
 });

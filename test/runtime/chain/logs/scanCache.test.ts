@@ -10,7 +10,7 @@ const URL = "https://rpc.example/secret-key";
 const PAGES = 100;
 
 const chainOf = (head: number): LimitedChain => new LimitedChain(head, 130, { blocks: 1_000 });
-const cacheFiles = (): readonly string[] => globSync(join(process.env.XDG_CACHE_HOME ?? "", "**/*.json"));
+const cacheFiles = (): readonly string[] => globSync(join(process.env.XDG_CACHE_HOME ?? "", "**/*.scan"));
 
 function scan(chain: LimitedChain, options: Partial<ScanOptions> = {}, url = URL) {
   chain.requests = 0;
@@ -42,6 +42,10 @@ describe("LogHistory.scan with a cache", () => {
     "the endpoint is another one": (chain) => scan(chain, {}, `${URL}2`),
     "the cached block has another hash": (chain) => scan(Object.assign(chain, { fork: 1 })),
     "the range starts earlier": (chain) => scan(chain, { from: 0n }),
+    "the file has lost a log": (chain) => {
+      for (const path of cacheFiles()) writeFileSync(path, readFileSync(path, "utf8").replace(/\{"address".*?\},/, ""));
+      return scan(chain);
+    },
     "the file is damaged": (chain) => {
       for (const path of cacheFiles()) writeFileSync(path, '{"from":');
       return scan(chain);
