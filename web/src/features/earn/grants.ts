@@ -46,8 +46,9 @@ export async function airdropsOf(site: Site, account: string, now: bigint): Prom
   return gather(upTo(await contract.read("roundCount")), async (round) => {
     const { root, start, end } = await contract.readWith(reader, "roundOf", [round]);
     const entry = listed.find((each) => each.root === root);
-    if (entry === undefined || now >= end || (await contract.readWith(reader, "isClaimed", [round, entry.index])))
+    if (entry === undefined || now >= end || (await contract.readWith(reader, "isClaimed", [round, entry.index]))) {
       return [];
+    }
     const amount = amountText(BigInt(entry.amount), site.cos);
     const call = contract.call("claim", [round, entry.index, BigInt(entry.amount), entry.proof]);
     return [
