@@ -16,7 +16,7 @@ import { InputError, tryParse } from "./inputError";
 import { schemaProblems, type KeyPath } from "./schemaProblems";
 import { cleanText, requireDecoded } from "./text";
 import { typedValues } from "./typedValues";
-import { linesOf } from "./lines";
+import { withLineFeeds } from "./lines";
 
 /**
  * In `yaml`, the schema decides whether a value is a number, a boolean or text. In `yaml-text`, every value stays text,
@@ -30,8 +30,8 @@ const OPTIONS: Readonly<Record<DocumentFormat, SchemaOptions>> = {
   json: { schema: "json" },
 };
 
-/** Matches a line's indentation, its list markers and its key, with the spaces after them. */
-const LINE_START = /^[ \u00a0-]*(?:[\w"']+:[ \u00a0]+)?/gm;
+/** Matches a line's indentation, its list markers and its key with the spaces after them, if it has a no-break space. */
+const LINE_START = /^(?=.*\u00a0)[ \u00a0-]*(?:[\w"']+:[ \u00a0]+)?/gm;
 
 const SYNTAX_ADVICE = {
   YAML: "Check the indentation, and put quotes around values with special characters.",
@@ -97,9 +97,7 @@ class Source {
     private readonly format: DocumentFormat,
   ) {
     // Text that is pasted from a web page often has no-break spaces in its indentation and after its keys.
-    this.text = linesOf(text)
-      .join("\n")
-      .replace(LINE_START, (start) => start.replaceAll("\u00a0", " "));
+    this.text = withLineFeeds(text).replace(LINE_START, (start) => start.replaceAll("\u00a0", " "));
     const exceeded = exceededLimit(this.text);
     if (exceeded !== undefined) {
       const line = this.text.slice(0, exceeded.offset).split("\n").length;

@@ -11,7 +11,7 @@ import type { Cost, Fixture } from "./row";
 import { runJob } from "./sendingTasks";
 
 const MAX_OUTPUT_BYTES = 2_000;
-const BUDGET = { cpuMs: 3_000 };
+const MAX_CPU_MS = 3_000;
 /** Matches the description of a parameter that names a file to read. */
 const NAMES_INPUT = /^(Path(?!.* write)|(\w+ )?file (with|that))\b/i;
 /** Matches a refusal that names a limit. */
@@ -40,27 +40,28 @@ export const badFiles: Fixture = {
       "a long cell": file("cell", "a".repeat(size * 20e6)),
       "many lines": file("lines", "a,1\n".repeat(size * 5e6)),
     };
-    const refuse = (name: string, work: () => Promise<Cost>) => measure({ name, growth: "flat", budget: BUDGET }, work);
-    const refuseIn = (name: string, args: readonly string[], startMs = 0): Promise<void> =>
-      refuse(name, async () => {
-        const { cost, output } = runProgram(args, 1);
-        requireRefusal(output);
-        return { ...cost, cpuMs: Math.max(0, cost.cpuMs - startMs) };
-      });
+    const refuse = (name: string, work: () => Promise<Cost>, startMs = 0) =>
+      measure({ name, growth: "flat", budget: { cpuMs: startMs + MAX_CPU_MS } }, work);
+    const refusalOf = (args: readonly string[]) => async (): Promise<Cost> => {
+      const { cost, output } = runProgram(args, 1);
+      requireRefusal(output);
+      return cost;
+    };
 
     const build = (csv: string) => [HARDHAT, "airdrop:build", "--csv", csv, "--out", join(folder, "out")];
+    // The budget starts once Hardhat has loaded, which takes as long for an empty file.
     const start = runProgram(build(file("empty")), 1).cost;
     for (const [kind, path] of Object.entries({ "a huge file": huge, ...lists })) {
-      await refuseIn(`airdrop:build --csv with ${kind}, beyond the time for an empty file`, build(path), start.cpuMs);
+      await refuse(`airdrop:build --csv with ${kind}`, refusalOf(build(path)), start.cpuMs);
     }
     for (const program of ["relayer", "site"]) {
       const launch = ["tools/build/launch.cjs", program];
       runProgram([...launch, "--help"]);
       for (const [kind, path] of Object.entries({ "a huge file": huge, "deep nesting": nested, "many keys": keys })) {
-        await refuseIn(`${program} --config with ${kind}`, [...launch, "doctor", "--config", path]);
+        await refuse(`${program} --config with ${kind}`, refusalOf([...launch, "doctor", "--config", path]));
       }
       const restore = [...launch, "restore", keys, "--check", "--password-file", huge];
-      await refuseIn(`${program} --password-file with a huge file`, restore);
+      await refuse(`${program} --password-file with a huge file`, refusalOf(restore));
     }
     const seen = new Set<string>();
     for (const scenario of SCENARIOS.toReversed()) {

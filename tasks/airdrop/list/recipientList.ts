@@ -76,7 +76,7 @@ export function parseRecipientList(chunks: Iterable<Uint8Array>, options: ListOp
 
 /** The file's bytes are held only during this call. */
 function readTable(chunks: Iterable<Uint8Array>) {
-  const lines = savedLines([...chunks]);
+  const lines = savedLines(chunks);
   const separator = separatorOf(lines);
   return { table: tableOf(rowsOf(lines, separator), separator), separator, isExport: isHolderExport(lines) };
 }

@@ -14,11 +14,16 @@ export const rowTooLong = (line: number): Error =>
 
 /**
  * Returns the lines of a saved list. They are decoded again for each iteration, so that only the bytes stay in memory.
- * @throws ListError if there are too many lines, or one is too long.
+ * @throws ListError if there are too many lines, or one is too long. The file is then read no further.
  */
-export function savedLines(chunks: readonly Uint8Array[]): Iterable<string> {
+export function savedLines(file: Iterable<Uint8Array>): Iterable<string> {
+  const chunks: Uint8Array[] = [];
+  const kept = Iterator.from(file).map((chunk) => {
+    chunks.push(chunk);
+    return chunk;
+  });
   let filled = 0;
-  for (const line of linesIn(chunks)) {
+  for (const line of linesIn(kept)) {
     if (line !== "" && ++filled > MAX_RECIPIENTS + MAX_TITLES) throw tooManyRecipients(filled);
   }
   return { [Symbol.iterator]: () => linesIn(chunks) };
@@ -30,7 +35,7 @@ export const tooManyRecipients = (line: number): Error =>
 /** Blank lines may be between the rows. */
 const MAX_LINES = 5 * MAX_RECIPIENTS;
 
-function* linesIn(chunks: readonly Uint8Array[]): Generator<string> {
+function* linesIn(chunks: Iterable<Uint8Array>): Generator<string> {
   let count = 0;
   let rest = "";
   for (const text of decodeChunks(chunks)) {
