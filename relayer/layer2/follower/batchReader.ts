@@ -18,8 +18,10 @@ import { firstBatch } from "../contract/rollupCalls";
  * at one batch every 15 seconds.
  */
 const KNOWN_PARENTS = 65_536;
-/** The maximum size, in bytes, of the segment data that is cached between finding a batch and executing it. */
+/** The maximum size, in bytes, of the batches that are cached between finding and executing them. */
 const CACHE_BYTES = 64 * 1024 * 1024;
+/** The memory that a batch takes apart from its segments. */
+const POSTING_BYTES = 2_048;
 
 /** The number of batches that a backward search must have passed before it starts prefetching earlier blocks. */
 const LONG_WAY = 3;
@@ -192,7 +194,7 @@ export class BatchReader {
   }
 }
 
-/** Returns the size of a posting's segments in bytes. The minimum is 1, because the cache requires positive sizes. */
+/** Returns the memory that a posting takes, in bytes. */
 function sizeOf({ segments }: Posting): number {
-  return segments.reduce((sum, { body }) => sum + body.length, 0) || 1;
+  return segments.reduce((sum, { body }) => sum + body.length, POSTING_BYTES);
 }

@@ -123,6 +123,14 @@ describe("BatchReader: reading the rollup's posted batches from L1", () => {
     expect(chain.asked).to.deep.equal([4n, 3n, 2n, 1n]);
   });
 
+  it("counts a nearly empty batch as kilobytes, so that a long history of them cannot fill the memory", async () => {
+    const chain = new Chain((number) => number);
+    const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 10_000);
+    const { places } = await batches.pathTo(chain.latest, toTheFirst, signal);
+    for (const place of places) await batches.read(place, signal);
+    expect(chain.asked.length).to.be.above(places.length);
+  });
+
   it("fetches eight blocks in parallel, and none twice, when logs show which blocks hold batches", async () => {
     const chain = new Chain((number) => 100n * number);
     chain.hasLogs = true;
