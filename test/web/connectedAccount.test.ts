@@ -535,7 +535,7 @@ describe("Web app: a user with a connected wallet", () => {
     const pay = () => {
       const reloaded = connectAccount(scene.site, user, user.store, user.review);
       const call = { chainId: scene.site.home.chainId, to: FRIEND, data: "0x", value: 1n };
-      return codeOf(transact(reloaded, { label: "Pay", call }));
+      return codeOf(transact(reloaded, { label: "Pay", call, terms: { amount: null } }));
     };
 
     it("can retry at once with the same nonce, even if the node still counts that nonce as pending", async () => {

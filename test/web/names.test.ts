@@ -45,13 +45,13 @@ describe("Web app: account names", () => {
     for (const text of ["Brave Otter 42", " brave otter42", "@Brave Otter 42", "勇敢的水獭 42", "勇敢水獭４２"]) {
       expect(await codeOf(resolveAccount(site, text)), text).to.equal("GENERATED_NAME");
     }
-    await payingTo(user, await resolveAccount(site, "brave-otter-42")).review({ title: "Pay" });
+    await payingTo(user, await resolveAccount(site, "brave-otter-42")).review({ title: "Pay", amount: null });
     expect(reviews[0]).to.include({ name: "@brave-otter-42", to: attacker });
     expect(reviews[0]?.warning).to.contain("generated name");
   });
 
   it("refuses to show a review that has a name but no complete address [WEBAPP-23]", () => {
-    const named = { title: "Pay", name: "@ada" };
+    const named = { title: "Pay", name: "@ada", amount: null };
     const { address } = Wallet.createRandom();
     expect(() => requireAddress(named)).to.throw();
     expect(() => requireAddress({ ...named, to: shortHex(address) })).to.throw();
@@ -81,7 +81,8 @@ describe("Web app: account names", () => {
     await boughtFor(home, "ada-l", ada.address);
     const account = await resolveAccount(site, "@Ada-L");
     const call = { chainId: site.home.chainId, to: account.address, data: "0x", value: 1n };
-    const pay = () => codeOf(transact(payingTo(user, account), { label: "Pay", call, terms: { to: call.to } }));
+    const pay = () =>
+      codeOf(transact(payingTo(user, account), { label: "Pay", call, terms: { to: call.to, amount: null } }));
     expect(await pay()).to.equal("done");
     expect(reviews[0]).to.include({ name: "@ada-l", to: ada.address });
     script.review = () => home.names!.connect(ada).transferFrom(ada, thief, nodeOf("ada-l.cos"));

@@ -39,7 +39,11 @@ describe("Web app: savings Safe, co-owned by partners who can help recover it", 
   const act = (who: ConnectedAccount, method: string, ...args: unknown[]) => {
     const { address: to, chain } = moduleOf(scene.site);
     const data = SAVINGS_MODULE.dynamic.encodeFunctionData(method, [safe, ...args]);
-    return transact(who, { label: method, call: { chainId: chain.chainId, to, data, errors: [SAVINGS_MODULE] } });
+    return transact(who, {
+      label: method,
+      call: { chainId: chain.chainId, to, data, errors: [SAVINGS_MODULE] },
+      terms: { amount: null },
+    });
   };
   const pay = async (amount: bigint, token = scene.nativeToken) =>
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
@@ -59,6 +63,7 @@ describe("Web app: savings Safe, co-owned by partners who can help recover it", 
     expect(await read()).to.deep.include({ key: ada.address, threshold: 3, partners: [cy.address, bob.address] });
     await transact(ada, {
       label: "",
+      terms: { amount: null },
       call: { ...callOf({ token: scene.site.cos, to: safe, amount: ONE }), chainId: 31_337 },
     });
     await pay(ONE);

@@ -94,7 +94,7 @@ describe("Keeper: scheduled Safe transactions", () => {
     who: ConnectedAccount,
     method: Name,
     ...args: Args<SavingsModuleAbi, Name>
-  ) => transact(who, { label: method, call: moduleOf(scene.site).call(method, args) });
+  ) => transact(who, { label: method, call: moduleOf(scene.site).call(method, args), terms: { amount: null } });
   const scheduleTx = (who: ConnectedAccount, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
     act(who, "schedule", safe, { to, value, data: "0x", tip }, 0, 0, 1);
   async function passDay(due: number): Promise<void> {

@@ -10,7 +10,7 @@ describe("Web app: the total that a review authorizes [WEBAPP-22]", () => {
   const to = Wallet.createRandom().address;
   const bnb = (amount: string) => ({ ...nativeTokenOf(chain), amount: parseEther(amount) });
   const token = (amount: string, symbol: string) => ({ ...bnb(amount), symbol, address: to });
-  const totalOf = (value: string, terms: Action["terms"] = {}) => {
+  const totalOf = (value: string, terms: Action["terms"] = { amount: null }) => {
     const call = { chainId: chain.chainId, to, data: "0x", value: parseEther(value) };
     return totalText(reviewOf({ label: "", call, terms }, chain, parseEther("0.001")));
   };

@@ -27,9 +27,8 @@ import {
 } from "../../../sdk/site/playerAccount";
 import { ServerError } from "../../../sdk/site/server";
 import { UserFacingError } from "../ui/userFacingError";
-import type { Review } from "../ui/review";
 import { review } from "../ui/ReviewSheet";
-import { exactText, percentText } from "../ui/text";
+import { exactText, percentText, type Amount } from "../ui/text";
 import { t } from "../ui/language";
 
 /** The player who is signed in. */
@@ -96,7 +95,7 @@ export async function becomePlayer(
   return enter(server, ready, withBudgetReview(owner, title, budget), store, stake);
 }
 
-const budgetTerms = (amount: bigint): Pick<Review, "effect" | "budget"> => ({
+const budgetTerms = (amount: bigint): { readonly effect: string; readonly budget: Amount } => ({
   effect: t("You also authorize this browser to wager up to {whole} in total.", { whole: money(amount) }),
   budget: { ...nativeToken(), amount },
 });

@@ -7,7 +7,7 @@ import { UserFacingError } from "../ui/userFacingError";
 import type { Entry } from "./journal";
 import { asReverted } from "./reverted";
 import { nativeTokenOf, type Token } from "./site";
-import { amountText } from "../ui/text";
+import { amountText, exactText } from "../ui/text";
 import type { Funder } from "./shortfall";
 import {
   requireFunds,
@@ -17,6 +17,7 @@ import {
   transact,
   type Action,
   type ConnectedAccount,
+  type Terms,
 } from "./transact";
 import { signTyped, typedFields } from "./wallet";
 import { t } from "../ui/language";
@@ -38,7 +39,9 @@ const PERMIT = { owner: "address", spender: "address", value: "uint256", nonce: 
 type Permit = Args<DelegationAbi, "delegateWithPermit">[2];
 
 /** A transaction in which the called contract transfers tokens from the sender. */
-export interface Spending extends Action {
+export interface Spending extends Omit<Action, "terms"> {
+  /** The review also shows the amount that is spent. */
+  readonly terms?: Terms;
   readonly token: Token;
   readonly amount: bigint;
   /** Returns the same call with an ERC-2612 permit. Set it only if the contract accepts permits. */
@@ -96,6 +99,7 @@ export async function spend(user: ConnectedAccount, given: Spending): Promise<En
   await transact(reviewed, {
     label: t("Approve {amount}", { amount: amountText(amount, token) }),
     call: approval,
+    terms: { amount: exactText(amount, token) },
   }).catch((error: UserFacingError) => {
     if (error.code !== "PROPOSED") throw error;
     throw new UserFacingError(

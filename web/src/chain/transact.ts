@@ -5,7 +5,7 @@ import { UserFacingError, mayHaveGone, type UserFacingErrorCode } from "../ui/us
 import { Journal, type ChainEntry, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
-import type { Review, Reviewer } from "../ui/review";
+import type { Review, ReviewAmount, ReviewDetails, Reviewer } from "../ui/review";
 import type { Funder, Need } from "./shortfall";
 import { nativeTokenOf, type Site } from "./site";
 import { amountTextUp, balanceText, type Amount, type Unit } from "../ui/text";
@@ -31,9 +31,11 @@ export interface Action {
   /** See `Need.verb`. */
   readonly verb?: string;
   /** The details to show in the review, other than the gas and the call's value. See `reviewOf`. */
-  readonly terms?: Omit<Review, "title" | "gas"> & {
-    readonly pays?: (Amount & { readonly address?: string }) | undefined;
-  };
+  readonly terms: Terms & ReviewAmount;
+}
+
+export interface Terms extends Omit<ReviewDetails, "title" | "gas"> {
+  readonly pays?: (Amount & { readonly address?: string }) | undefined;
 }
 
 /**
@@ -42,7 +44,7 @@ export interface Action {
  */
 export function reviewOf({ label, call: { value = 0n }, terms }: Action, chain: Chain, wei: bigint): Review {
   const nativeToken = nativeTokenOf(chain);
-  const pays = terms?.pays;
+  const pays = terms.pays;
   const amount = value - (pays?.address === ZeroAddress ? pays.amount : 0n);
   const rest = amount > 0n && { [pays ? "surcharge" : "pays"]: { ...nativeToken, amount } };
   return { title: label, ...terms, ...rest, gas: { wei, nativeToken } };

@@ -10,6 +10,7 @@ const ROWS = {
   pays: t("You pay"),
   moves: t("You move"),
   arrives: t("Amount received"),
+  amount: t("Amount"),
   name: t("Name"),
   to: t("To"),
   when: t("When"),
@@ -38,6 +39,7 @@ export function ReviewContent({ terms, label, confirm }: ContentProps) {
   const texts = {
     ...terms,
     pays: terms.pays && paymentText(terms.pays, terms.times),
+    amount: terms.amount ?? undefined,
     gas: terms.gas && amountTextUp(terms.gas.wei, terms.gas.nativeToken),
     total: totalText(terms),
   };

@@ -1,9 +1,21 @@
 import type { Amount, Unit } from "./text";
 
 /**
- * The details of a payment that the user is asked to confirm. Every value is derived from the data that will be signed.
+ * Every review states how much it is about. It has at least one of these fields, so that leaving out the amount is a
+ * decision: `amount: null` says that the action concerns no funds or items.
  */
-export interface Review {
+export type ReviewAmount =
+  | { readonly pays: Amount }
+  | { readonly budget: Amount }
+  | { readonly moves: string }
+  | { readonly arrives: string }
+  | { readonly amount: string | null };
+
+/** A payment or another action that the user is asked to confirm. */
+export type Review = ReviewDetails & ReviewAmount;
+
+/** The rows of a review. Every value is derived from the data that will be signed. */
+export interface ReviewDetails {
   readonly title: string;
   /** Describes what the call does, apart from any payment. */
   readonly effect?: string | undefined;
@@ -18,6 +30,8 @@ export interface Review {
   /** Funds that are moved between the user's own balances. They are not paid in addition to `pays`. */
   readonly moves?: string | undefined;
   readonly arrives?: string | undefined;
+  /** The funds or items that the action concerns, if it neither pays nor receives them now. */
+  readonly amount?: string | null;
   /** The name that the user entered for the recipient. */
   readonly name?: string;
   /** The recipient's full address. */

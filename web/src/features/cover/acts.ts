@@ -22,7 +22,7 @@ async function send<Name extends FunctionName<MutualAbi>>(
   label: string,
   method: Name,
   args: Args<MutualAbi, Name>,
-  terms: Action["terms"] = {},
+  terms: Action["terms"],
 ) {
   await transact(user, { label, call: mutualOf(user.site).call(method, args), terms });
   return label;
@@ -33,6 +33,9 @@ function upTo(max: bigint, text: string, token: Token): bigint {
   if (amount <= max) return amount;
   throw new UserFacingError("BAD_AMOUNT", t("The maximum is {amount}.", { amount: exactText(max, token) }));
 }
+
+const capText = ({ cap, token }: Pick<Club, "cap" | "token">): string =>
+  t("up to {amount}", { amount: exactText(cap, token) });
 
 /** Returns the text that explains a member's maximum loss. */
 export const riskOf = ({ cap, token }: Pick<Club, "cap" | "token">): string =>
@@ -66,20 +69,30 @@ export async function createClub(
   const friends = addresses.filter((each) => !isSameAddress(each, user.address));
   const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends. The invitations expire in 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
-  const entry = await transact(user, { label: t("Create club"), call, terms: { effect } });
+  const entry = await transact(user, {
+    label: t("Create club"),
+    call,
+    terms: { effect, amount: capText({ cap, token }) },
+  });
   return emittedIn(entry, [call.to], MUTUAL, "ClubCreated")[0]?.args.clubId;
 }
 
 export const join = (user: ConnectedAccount, club: Club) =>
-  send(user, t("Join club"), "join", [club.id], { effect: riskOf(club), ...tokenWarning(user.site, club) });
+  send(user, t("Join club"), "join", [club.id], {
+    effect: riskOf(club),
+    amount: capText(club),
+    ...tokenWarning(user.site, club),
+  });
 
 export const admit = (user: ConnectedAccount, club: Club, account: string) =>
   send(user, t("Vote to admit"), "admit", [club.id, account], {
+    amount: null,
     effect: t("If a majority of the members agree within 7 days, {account} can join.", { account }),
   });
 
 export const expel = (user: ConnectedAccount, club: Club, account: string) =>
   send(user, t("Vote to expel"), "expel", [club.id, account], {
+    amount: null,
     effect: t(
       "If a majority of the members agree within 7 days, {account} loses their cover and leaves with their balance.",
       { account },
@@ -88,6 +101,7 @@ export const expel = (user: ConnectedAccount, club: Club, account: string) =>
 
 export const giveNotice = (user: ConnectedAccount, { id, cap, token }: Club) =>
   send(user, t("Leave club"), "giveNotice", [id], {
+    amount: capText({ cap, token }),
     effect: t(
       "Giving notice cannot be undone, and your cover ends immediately. Open claims can still take up to {cap}. You can withdraw the rest in 14 days.",
       { cap: exactText(cap, token) },
@@ -128,6 +142,7 @@ export async function openClaim(
   const asked = upTo(cap, text, token);
   if (document === "") throw new UserFacingError("NO_FILE", t("Choose a file as evidence of your loss."));
   return send(user, t("Submit claim"), "openClaim", [id, asked, document], {
+    amount: exactText(asked, token),
     effect: t(
       "Requests {amount} from each covered member. Voting lasts 7 days. You then have 7 days to settle the claim before it expires.",
       { amount: exactText(asked, token) },
@@ -138,6 +153,7 @@ export async function openClaim(
 export async function vote(user: ConnectedAccount, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
   const amount = readAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
   return send(user, t("Submit vote"), "vote", [claim.id, amount], {
+    amount: exactText(amount, token),
     effect: t(
       "You vote for each member to pay {amount} to {claimant}. You pay the amount that the majority approves, up to {asked}.",
       {
@@ -162,6 +178,7 @@ export function settle(
 ): Promise<string> {
   const amount = exactText(lesser(award, club.room), club.token);
   return send(user, t("Settle claim"), "settle", [id], {
+    amount,
     effect: t("Transfers {amount} from each paying member ({count} in total) to the balance of {claimant}.", {
       amount,
       count: payers.length,

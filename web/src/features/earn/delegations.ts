@@ -5,7 +5,7 @@ import { BPS, YEAR_SECONDS } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import type { Spending } from "../../chain/spend";
-import { amountText, durationText, momentText, percentText, shortHex } from "../../ui/text";
+import { amountText, durationText, momentText, percentText, shortHex, exactText } from "../../ui/text";
 import { t } from "../../ui/language";
 
 /** Number of emission phases. It mirrors `PHASES` in `EmissionSchedule`. */
@@ -98,6 +98,7 @@ export function delegationsOf(
       const action = {
         label: t("Withdraw {amount}", { amount: cos(amount) }),
         call: callOn(site.home, client.prepareWithdraw(address, id, account)),
+        terms: { arrives: exactText(amount, site.cos) },
       };
       const waiting = t("It can still be slashed. You can withdraw it on {time}.", { time: momentText(until) });
       return [
@@ -117,6 +118,11 @@ export function delegationsOf(
       ? t("Currently earning {percent} APR.", { percent: percentText(yearlyBps) })
       : t("Not earning, because the validator is not in the active set.");
     const label = t("Undelegate (wait {duration})", { duration: durationText(offer.unbondingSeconds) });
+    const terms = {
+      effect: t("Undelegates everything from {address}.", { address }),
+      amount: exactText(bond, site.cos),
+      when: t("You can withdraw it on {time}.", { time: momentText(now + offer.unbondingSeconds) }),
+    };
     const bonded: Position = {
       key: `bond-${address}`,
       account: address,
@@ -132,8 +138,10 @@ export function delegationsOf(
           : {
               label: t("Claim {amount}", { amount: cos(reward) }),
               call: callOn(site.home, client.prepareClaim(address, account)),
+              terms: { arrives: exactText(reward, site.cos) },
             },
-      option: shares === 0n ? undefined : { label, call: callOn(site.home, await client.prepareUndelegate(held)) },
+      option:
+        shares === 0n ? undefined : { label, call: callOn(site.home, await client.prepareUndelegate(held)), terms },
     };
     return [bonded, ...leaving];
   });

@@ -6,7 +6,7 @@ import { listReaderOf } from "../../chain/batchedReads";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
-import { amountText, dayText, isSameAddress, momentText } from "../../ui/text";
+import { amountText, dayText, isSameAddress, momentText, exactText } from "../../ui/text";
 import { t } from "../../ui/language";
 
 /** Returns an account's COS vesting positions. */
@@ -31,7 +31,14 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
           ? t("Starts unlocking on {day}.", { day: dayText(cliff) })
           : t("Fully unlocked on {day}.", { day: dayText(until) }),
       lock: { from, until },
-      action: due === 0n ? undefined : { label: t("Release {amount}", { amount: amountText(due, site.cos) }), call },
+      action:
+        due === 0n
+          ? undefined
+          : {
+              label: t("Release {amount}", { amount: amountText(due, site.cos) }),
+              call,
+              terms: { arrives: exactText(due, site.cos) },
+            },
     };
     return held === 0n ? [] : [vesting];
   });
@@ -59,7 +66,14 @@ export async function airdropsOf(site: Site, account: string, now: bigint): Prom
           now < start
             ? t("Claim it between {time} and {time2}.", { time: momentText(start), time2: momentText(end) })
             : t("Claim it before {time}.", { time: momentText(end) }),
-        action: now < start ? undefined : { label: t("Claim {amount}", { amount }), call },
+        action:
+          now < start
+            ? undefined
+            : {
+                label: t("Claim {amount}", { amount }),
+                call,
+                terms: { arrives: exactText(BigInt(entry.amount), site.cos) },
+              },
       },
     ];
   });

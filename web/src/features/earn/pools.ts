@@ -56,7 +56,7 @@ export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Pro
   const [state, cap, waitSeconds] = await Promise.all([client.state(), client.rewardCap(), wait]);
   const { rewardRate: rate, paidRate, fundedUntil, totalWeight: weight, totalStaked: locked, syncedAt } = state;
   const update = state.needsUpdate
-    ? { label: t("Update pool"), call: callOn(site.home, client.prepareUpdate()) }
+    ? { label: t("Update pool"), call: callOn(site.home, client.prepareUpdate()), terms: { amount: null } }
     : undefined;
   return { kind, client, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, waitSeconds, update };
 }
@@ -117,7 +117,10 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
       label,
       verb: t("stake"),
       call,
-      terms: { when: t("Locked until {day}. No early withdrawal.", { day: dayText(now + lockSeconds) }) },
+      terms: {
+        pays: { ...nativeTokenOf(site.home), amount: price },
+        when: t("Locked until {day}. No early withdrawal.", { day: dayText(now + lockSeconds) }),
+      },
     };
     return {
       name,

@@ -7,11 +7,12 @@ import { eventsOf, type Found } from "../../chain/events";
 import { callOn } from "../../chain/chain";
 import { explain } from "../../chain/explain";
 import { asReverted } from "../../chain/reverted";
+import type { ReviewAmount } from "../../ui/review";
 import { NODE_NAMES, type Pool } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { t } from "../../ui/language";
-import { amountText, dayText, durationText, momentText } from "../../ui/text";
+import { amountText, dayText, durationText, momentText, exactText } from "../../ui/text";
 import type { Action } from "../../chain/transact";
 
 /**
@@ -103,23 +104,31 @@ export async function stakeRow(
   const isSimulated = isClaimable && !isSettled && isExact;
   const reward = isSimulated ? await client.claimableReward(number) : stake.reward;
 
-  const held = amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos);
+  const token = isNode ? nativeTokenOf(site.home) : site.cos;
+  const held = amountText(principal, token);
+  const staked = exactText(principal, token);
   const amount = amountText(reward, site.cos);
   const earned = isClaimable && !isSettled && !isSimulated ? `≈ ${amount}` : amount;
-  const act = (isPossible: boolean, label: string, call: PreparedCall): Action | undefined =>
-    isPossible ? { label, call: callOn(site.home, call) } : undefined;
-  const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), client.prepareClaim(number, account));
+  const act = (isPossible: boolean, label: string, call: PreparedCall, terms: ReviewAmount): Action | undefined =>
+    isPossible ? { label, call: callOn(site.home, call), terms: { effect: `${name} ${number}`, ...terms } } : undefined;
+  const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), client.prepareClaim(number, account), {
+    arrives: isSettled ? exactText(reward, site.cos) : earned,
+  });
   const withdraw = act(
     principal > 0n && now >= freeAt,
     t("Withdraw {held}", { held }),
     client.prepareWithdraw(number, account),
+    { arrives: staked },
   );
   const renewal = t("Restake until {day}", { day: dayText(now + waitSeconds) });
-  const renew = act(nodeState === "held" && now >= end, renewal, nodes.prepareRenew(number, pool.fundedUntil));
+  const renew = act(nodeState === "held" && now >= end, renewal, nodes.prepareRenew(number, pool.fundedUntil), {
+    amount: staked,
+  });
   const leave = act(
     end === NEVER,
     t("Unstake (wait {duration})", { duration: durationText(waitSeconds) }),
     cosPool.prepareUnstake(number),
+    { amount: staked },
   );
   const sentences = [
     isSlashed &&
@@ -138,7 +147,7 @@ export async function stakeRow(
       key: `${pool.kind}-${number}`,
       title: `${name} ${number}${principal > 0n ? `: ${held}` : ""}`,
       state: sentences.filter(Boolean).join(" "),
-      holds: amountOf(principal, isNode ? nativeTokenOf(site.home) : site.cos),
+      holds: amountOf(principal, token),
       lock: until === NEVER ? undefined : { from: position.start, until },
       action: claim ?? withdraw,
       option: (claim && withdraw) ?? renew ?? leave,
@@ -182,6 +191,7 @@ export function revenueOf(site: Site, account: string, stakes: readonly Stake[])
         const action = {
           label: t("Claim {amount}", { amount: amountText(due, token) }),
           call: splitter.call("claim", args),
+          terms: { effect: names.title, arrives: exactText(due, token) },
         };
         return [{ ...names, state: t("Your share of game revenue."), action }];
       }
@@ -194,7 +204,7 @@ export function revenueOf(site: Site, account: string, stakes: readonly Stake[])
         {
           ...names,
           state: t("Your share will appear once past weeks are settled."),
-          action: { label: t("Settle past weeks"), call },
+          action: { label: t("Settle past weeks"), call, terms: { amount: null } },
         },
       ];
     });

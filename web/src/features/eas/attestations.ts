@@ -138,6 +138,7 @@ export async function writeAttestation(user: ConnectedAccount, draft: Draft): Pr
   }
   await reader.register(content.kind, (call) => {
     const terms = {
+      amount: null,
       effect: t(
         "This is the first attestation of its type, so its schema must be registered first. This happens only once per network.",
       ),
@@ -151,7 +152,7 @@ export async function writeAttestation(user: ConnectedAccount, draft: Draft): Pr
   const when = time === undefined ? undefined : `${words} ${momentText(Math.max(time, reader.source.now))}`;
   const { logs = [] } = await transact(
     { ...user, review: (terms) => review(terms).then(draft.onConfirmed) },
-    { label, call, terms: { effect, when, to: content.subject, ...(warning && { warning }) } },
+    { label, call, terms: { effect, amount: null, when, to: content.subject, ...(warning && { warning }) } },
   );
   return attestedIn(logs, call.to, user.address) ?? "";
 }
@@ -163,5 +164,5 @@ export async function revoke(
   attestations: readonly format.EasAttestation[],
 ): Promise<void> {
   const call = { chainId: user.site.home.chainId, to: easOf(user.site), data: format.encodeRevoke(attestations) };
-  await transact(user, { label, call, terms: { effect } });
+  await transact(user, { label, call, terms: { effect, amount: null } });
 }

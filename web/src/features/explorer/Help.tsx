@@ -6,14 +6,17 @@ import type { DeliveryCall, WholeMessage } from "../../../../protocol/api/indexe
 import { packMessage } from "../../../../protocol/api/indexedMessage";
 import { bridgeOf, gatewayOf } from "../../chain/bridge";
 import { callOn, type Call } from "../../chain/chain";
+import { itemUnit } from "../../chain/itemName";
 import { server } from "../../chain/networkState";
 import { ask } from "../../../../sdk/site/server";
 import { currentSite } from "../../chain/currentSite";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { SpendableBalance } from "../../account/spendable";
 import { WalletAction } from "../../account/WalletAction";
+import type { Action } from "../../chain/transact";
 import { DecimalField } from "../../ui/fields";
 import { t } from "../../ui/language";
+import { exactText, isSameAddress } from "../../ui/text";
 import { itemTransferOf } from "./itemTransfer";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
@@ -39,6 +42,16 @@ const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: s
   retry: [t("Retry"), t("The gateway calls the recipient again. You pay the gas.")],
   reclaim: [t("Reclaim"), t("The tokens return to their original sender, no matter who pays for this transaction.")],
 };
+
+/** Describes the tokens or items that a failed transfer returns. */
+async function refundText(site: Site, message: WholeMessage): Promise<string> {
+  const item = itemTransferOf(message);
+  if (item !== undefined) return exactText(BigInt(item.amount), await itemUnit(site, BigInt(item.id)));
+  const chain = site.chain(message.source);
+  const { amount } = await bridgeOf({ chain, address: message.sender }).refund(message.id);
+  const token = site.tokensOn(chain).find(({ exchange }) => isSameAddress(exchange, message.sender));
+  return token ? exactText(amount, token) : t("{amount} of an unlisted token’s smallest unit", { amount });
+}
 
 /**
  * Lets anyone with a wallet send the transaction that a cross-chain message is waiting for, such as its delivery, a
@@ -74,6 +87,11 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
     return { chainId, to: site.chain(chainId).gateway, data: own, errors: [GATEWAY] };
   };
   const [label, explanation] = MESSAGES[remedy];
+  const terms = async (site: Site): Promise<Action["terms"]> => ({
+    effect: explanation,
+    // The review shows a top-up's value as its payment.
+    amount: remedy === "reclaim" ? await refundText(site, message) : null,
+  });
   const sourceChain = currentSite.value?.chains.find(({ chainId }) => chainId === source);
   return (
     <>
@@ -84,7 +102,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
           <SpendableBalance token={nativeTokenOf(sourceChain)} />
         </>
       )}
-      <WalletAction label={label} call={call} />
+      <WalletAction label={label} call={call} terms={terms} />
     </>
   );
 }

@@ -98,7 +98,13 @@ function OwnWeight({ user }: { readonly user: ConnectedAccount }) {
   const change = async (): Promise<string> => {
     const account = await typed.resolve();
     const call = callOn(site.home, governance.prepareDelegateVotes(account.address));
-    return (await transact(payingTo(user, account), { label, call, terms: { to: account.address } })).label;
+    return (
+      await transact(payingTo(user, account), {
+        label,
+        call,
+        terms: { to: account.address, amount: t("All your staked COS") },
+      })
+    ).label;
   };
   return (
     <Section title={t("Your voting power")}>

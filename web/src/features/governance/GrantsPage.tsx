@@ -9,7 +9,7 @@ import { accountText } from "../../account/knownNames";
 import { t } from "../../ui/language";
 import { NextPage, usePageQuery } from "../../ui/lists";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";
-import { amountText, dayText } from "../../ui/text";
+import { amountText, dayText, exactText } from "../../ui/text";
 import { governanceOf } from "./governor";
 import { GovernFrame, useGoverned, type SiteProps } from "./parts";
 import { LongText } from "../../ui/longText";
@@ -77,7 +77,11 @@ function Grants({ site }: SiteProps) {
               {due > 0n && (
                 <Send
                   look="plain"
-                  action={{ label: t("Release {amount}", { amount: cos(due) }), call, terms: { to: receiver } }}
+                  action={{
+                    label: t("Release {amount}", { amount: cos(due) }),
+                    call,
+                    terms: { to: receiver, arrives: exactText(due, site.cos) },
+                  }}
                 />
               )}
             </Row>

@@ -17,7 +17,7 @@ import { Reverted, asReverted } from "../../chain/reverted";
 import type { Site } from "../../chain/site";
 import { transact, type Action, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { amountText } from "../../ui/text";
+import { amountText, exactText } from "../../ui/text";
 import { callText } from "./actions";
 
 type Key = Pick<IndexedProposal, "id">;
@@ -76,7 +76,11 @@ export const UNREADABLE = t(
  */
 function effectOf(site: Site, calls: readonly ProposalCall[] | undefined): Action["terms"] {
   const texts = calls?.map((call) => callText(site, call)) ?? [undefined];
-  return { effect: texts.filter(Boolean).join(" · "), ...(texts.includes(undefined) && { warning: UNREADABLE }) };
+  return {
+    effect: texts.filter(Boolean).join(" · "),
+    amount: null,
+    ...(texts.includes(undefined) && { warning: UNREADABLE }),
+  };
 }
 
 export const CHOICE_NAMES: Readonly<Record<Support, string>> = {
@@ -100,7 +104,11 @@ export async function vote(user: ConnectedAccount, proposal: Proposal, choice: S
       amount: amountText(call.weight, site.cos),
     }),
     call: callOn(site.home, call),
-    terms: { ...effectOf(site, proposal.content?.calls), when: t("A vote cannot be changed.") },
+    terms: {
+      ...effectOf(site, proposal.content?.calls),
+      amount: exactText(call.weight, site.cos),
+      when: t("A vote cannot be changed."),
+    },
   });
 }
 

@@ -158,7 +158,7 @@ function OnLayer1({ user, catalogue }: AccountProps & { readonly catalogue: read
           <ActionForm
             key={each.hash}
             label={label}
-            action={() => cancel(user, each, label).then(() => t("Listing cancelled"))}
+            action={() => cancel(user, each, catalogueItem.name).then(() => t("Listing cancelled"))}
           />
         );
       });

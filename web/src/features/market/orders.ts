@@ -82,6 +82,9 @@ export async function list(
  * Cancels an order on-chain. This is necessary because anyone who has seen the signed order could otherwise still fill
  * it.
  */
-export async function cancel(user: ConnectedAccount, { order }: IndexedOrder, label: string): Promise<void> {
-  await transact(user, { label, call: callOn(user.site.home, marketOf(user).cancel(marketOrderOf(order))) });
+export async function cancel(user: ConnectedAccount, { order }: IndexedOrder, name: string): Promise<void> {
+  const label = t("Cancel the listing of {name}", { name });
+  const price = exactText(BigInt(order.unitPrice), nativeTokenOf(user.site.home));
+  const terms = { amount: t("{items} at {price} each", { items: `${order.amount} × ${name}`, price }) };
+  await transact(user, { label, call: callOn(user.site.home, marketOf(user).cancel(marketOrderOf(order))), terms });
 }

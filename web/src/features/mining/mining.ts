@@ -83,7 +83,7 @@ async function takeOut(
     await transact(user, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
       if (!isRejection(error, "TokenTookFee")) throw error;
       const warning = t("This token now charges a transfer fee set by its issuer, so you will receive less.");
-      return transact(user, { label, call: callOf(true), terms: { warning } });
+      return transact(user, { label, call: callOf(true), terms: { amount: arrives, warning } });
     });
   } catch (error) {
     if (!isRejection(error, "TokenTookFee") && !isRejection(error, "ERC7943InsufficientUnfrozenBalance")) throw error;

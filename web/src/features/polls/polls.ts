@@ -94,7 +94,11 @@ export async function createPoll(user: ConnectedAccount, draft: Draft): Promise<
     count: members.length,
   });
   const call = pollsOf(site).call("create", [terms], format.prepaymentOf(terms));
-  await transact(user, { label: t("Create poll"), call, terms: { effect } });
+  await transact(user, {
+    label: t("Create poll"),
+    call,
+    terms: { effect, pays: { ...nativeTokenOf(site.home), amount: format.prepaymentOf(terms) } },
+  });
   return format.pollIdOf(address, terms);
 }
 

@@ -97,7 +97,11 @@ export async function takePart({ user, secret, work }: Voter, poll: Poll): Promi
     const warning = t(
       "This site cannot send this transaction for you, so you send it yourself. The poll refunds your gas, but you may have to vote publicly.",
     );
-    await transact(user, { label: t("Join poll"), call: callOf(address, "0x"), terms: { warning } });
+    await transact(user, {
+      label: t("Join poll"),
+      call: callOf(address, "0x"),
+      terms: { effect: poll.question, amount: null, warning },
+    });
   }
 }
 
@@ -142,7 +146,7 @@ export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPub
   }
   const call = pollsOf(site).call("vote", [pollId, ballot]);
   const effect = t("Your choice: {choice}", { choice: poll.choices[choice]?.text });
-  const terms = { effect, warning: t("Your choice will be permanently public.") };
+  const terms = { effect, amount: null, warning: t("Your choice will be permanently public.") };
   const note = (): void => store.setItem(noteName(user, pollId), "1");
   const sent = inPublic
     ? transact(user, { label: t("Vote publicly"), call, terms })

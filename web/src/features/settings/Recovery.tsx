@@ -82,7 +82,7 @@ async function move(site: Site, account: Remembered, to: string): Promise<string
   }
   await review({
     title: t("Move everything"),
-    effect: t("All tokens and items in {address}", { address }),
+    moves: t("All tokens and items in {address}", { address }),
     to,
     when: t("Immediately. Each on-chain transfer costs gas."),
   });

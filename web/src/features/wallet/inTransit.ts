@@ -9,7 +9,7 @@ import { amountOf, gather, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { chainSeconds } from "../../../../sdk/site/server";
-import { amountText, isSameAddress, momentText } from "../../ui/text";
+import { amountText, isSameAddress, momentText, exactText } from "../../ui/text";
 import { itemName } from "../../chain/itemName";
 import { sequencerOf, unitOf, vaultOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
@@ -116,6 +116,10 @@ async function withdrawalState(
     const action = {
       label: t("Claim {amount}", { amount }),
       call: vaultOf(site).call("claimExit", [final.batch, final]),
+      terms: {
+        arrives: exit.kind === "Exit" ? exactText(exit.amount, unitOf(site, exit.asset)) : amount,
+        to: receiver,
+      },
     };
     return { state: t("Ready to claim. It can be paid only to {receiver}.", { receiver }), action };
   }

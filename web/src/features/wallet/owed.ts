@@ -5,7 +5,7 @@ import { eventsOf } from "../../chain/events";
 import { itemName } from "../../chain/itemName";
 import { amountOf, gather, type Position } from "../../chain/position";
 import { nativeTokenOf, type Site, type Token } from "../../chain/site";
-import { amountText } from "../../ui/text";
+import { amountText, exactText } from "../../ui/text";
 import { t } from "../../ui/language";
 
 /** Returns the funds that contracts on a chain owe to an account and hold until it withdraws them. */
@@ -35,6 +35,7 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
       const action = {
         label: t("Withdraw {amount}", { amount: amountText(amount, token) }),
         call: payer.call("withdraw", [token.address, account]),
+        terms: { effect: state, arrives: exactText(amount, token) },
       };
       return amount === 0n
         ? []
@@ -58,7 +59,11 @@ async function owedItems(site: Site, account: string): Promise<readonly Position
   return gather([...new Set(rows.map(({ args }) => BigInt(args.id)))], async (id) => {
     const amount = await vault.readWith(listReaderOf(site.home), "owedItems", [account, id]);
     const title = `${amount} × ${await itemName(site, id)}`;
-    const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };
+    const action = {
+      label: t("Withdraw {title}", { title }),
+      call: vault.call("withdrawOwedItems", [id, account]),
+      terms: { arrives: title },
+    };
     return amount === 0n
       ? []
       : [

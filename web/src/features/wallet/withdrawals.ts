@@ -150,5 +150,6 @@ export async function forceWithdrawal(user: ConnectedAccount, token: Token, to: 
   await transact(user, {
     label: t("Force withdrawal"),
     call: rollupOf(site).call("force", [signed], price),
+    terms: { moves: exactText(amount, token), to },
   });
 }

@@ -100,7 +100,11 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
       price: exactText(amount, site.cos),
     });
     const call = names.call("commit", [nameCommitment(label, address, secret)]);
-    await transact(user, { label: t("Start registering {name}", { name }), call, terms: { when } });
+    await transact(user, {
+      label: t("Start registering {name}", { name }),
+      call,
+      terms: { amount: exactText(amount, site.cos), when },
+    });
   }
   await until(async () => {
     const [at, time] = await Promise.all([committedAt(secret), timeOf(site.home)]);
@@ -148,5 +152,5 @@ export const FREE_NAMES: FreeNames = {
 /** Sets the account's primary name, given in ENS form, or clears it if `name` is undefined. */
 export async function showName(user: ConnectedAccount, name: string | undefined, label: string): Promise<void> {
   const call = namesOn(user.site).call("setPrimary", [name === undefined ? ZeroHash : nodeOf(name)]);
-  await transact(user, { label, call });
+  await transact(user, { label, call, terms: { effect: name && shownName(name), amount: null } });
 }

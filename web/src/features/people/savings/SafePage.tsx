@@ -122,7 +122,7 @@ function Everywhere({ user: { site, address }, savings: { safe, key, scheduledTx
   return (
     <>
       <p>{t("Alerts are on in this browser only. On another device, open this page’s link and accept again.")}</p>
-      {isPossible && <Send action={{ label: t("Alert me on all devices"), call }} />}
+      {isPossible && <Send action={{ label: t("Alert me on all devices"), call, terms: { amount: null } }} />}
     </>
   );
 }

@@ -21,6 +21,7 @@ export function WaitingList(props: SavingsProps) {
   const cancelAll = {
     label: key === address ? t("Cancel all") : t("Cancel all payments"),
     call: moduleOf(site).call("cancelAll", [safe]),
+    terms: { effect: scheduledTxs.map((each) => scheduledTxText(site, safe, each)).join(" · "), amount: null },
   };
   return (
     <Section title={t("Waiting")}>
@@ -59,7 +60,11 @@ function ScheduledTxRow({
   const text = scheduledTxText(site, safe, scheduledTx);
   const terms = scheduledTxTerms(site, scheduledTx);
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
-  const cancel = { label: t("Cancel transaction {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
+  const cancel = {
+    label: t("Cancel transaction {txId}", { txId }),
+    call: module.call("cancel", [safe, txId]),
+    terms: { effect: text, amount: null },
+  };
   const run = call && {
     label: t("Execute transaction {txId}", { txId }),
     call: module.call("run", [safe, txId, { ...call, value: BigInt(call.value), tip: BigInt(call.tip) }]),
@@ -71,7 +76,12 @@ function ScheduledTxRow({
       <div class="row">
         {mayCancel && <Send action={cancel} look="plain" />}
         {run && dueAt <= now && (address === key || !administers) && (
-          <Send action={{ ...run, terms: { effect: scheduledTxText(site, safe, { ...scheduledTx, runs: 1 }) } }} />
+          <Send
+            action={{
+              ...run,
+              terms: { effect: scheduledTxText(site, safe, { ...scheduledTx, runs: 1 }), amount: null },
+            }}
+          />
         )}
       </div>
     </li>
@@ -87,9 +97,19 @@ function Recovery({ user: { site, address }, savings }: SavingsProps) {
       {votes.map((vote) => (
         <p key={vote.partner + vote.newOwner}>{t("{partner} proposes {newOwner} as the new key.", vote)}</p>
       ))}
-      {key === address && <Send action={{ label: t("I still have my key"), call: module.call("checkIn", [safe]) }} />}
+      {key === address && (
+        <Send
+          action={{ label: t("I still have my key"), call: module.call("checkIn", [safe]), terms: { amount: null } }}
+        />
+      )}
       {key !== address && readyAt !== 0 && readyAt <= now && (
-        <Send action={{ label: t("Complete recovery"), call: module.call("recover", [safe]) }} />
+        <Send
+          action={{
+            label: t("Complete recovery"),
+            call: module.call("recover", [safe]),
+            terms: { effect: recoveryText(savings), amount: null },
+          }}
+        />
       )}
     </li>
   );

@@ -208,7 +208,9 @@ function Alive({ user: { site }, savings: { safe, activeAt, idleSeconds, now } }
         )}
       </p>
       <div class="row">
-        <Send action={{ label: t("Check in"), call: moduleOf(site).call("checkIn", [safe]) }} />
+        <Send
+          action={{ label: t("Check in"), call: moduleOf(site).call("checkIn", [safe]), terms: { amount: null } }}
+        />
         <CalendarButton
           name="savings"
           id={`${safe}-${activeAt}`}
@@ -229,7 +231,7 @@ function Lost(props: SavingsProps) {
     const newOwner = await newKey();
     const label = t("Propose new key");
     const effect = t("{partner} proposes {newOwner} as the new key.", { partner: user.address, newOwner });
-    return (await transact(user, { label, call: naming(newOwner), terms: { effect } })).label;
+    return (await transact(user, { label, call: naming(newOwner), terms: { effect, amount: null } })).label;
   };
   return (
     <Folded title={t("Recover a lost key")}>
@@ -247,7 +249,10 @@ function Lost(props: SavingsProps) {
         </ActionForm>
       )}
       {votes.some(({ partner }) => partner === user.address) && (
-        <Send action={{ label: t("Withdraw my vote"), call: naming(ZeroAddress) }} look="plain" />
+        <Send
+          action={{ label: t("Withdraw my vote"), call: naming(ZeroAddress), terms: { amount: null } }}
+          look="plain"
+        />
       )}
     </Folded>
   );

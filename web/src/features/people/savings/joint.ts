@@ -207,7 +207,11 @@ export function jointOf(site: Site, savings: Savings, text: string) {
 
 export const effectOf = (steps: readonly Step[]): string => steps.map(({ text }) => text).join(" ");
 
-const termsOf = (steps: readonly Step[]) => ({ effect: effectOf(steps), pays: steps.find(({ pays }) => pays)?.pays });
+const termsOf = (steps: readonly Step[]) => ({
+  effect: effectOf(steps),
+  amount: null,
+  pays: steps.find(({ pays }) => pays)?.pays,
+});
 
 /**
  * Prompts the connected account to sign the Safe transaction. Returns the link's query string with all signatures

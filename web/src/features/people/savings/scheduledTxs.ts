@@ -123,6 +123,8 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
       label: t("Remove partner {partner}", { partner: shortHex(partner) }),
       call: moduleOf(site).call("schedule", [safe, { to: safe, value: 0n, data, tip: 0n }, 0, 0, 1]),
       terms: {
+        effect: partner,
+        amount: null,
         when: t("In 30 days. You then have 14 days to execute it here, starting with the lowest transaction number."),
       },
     };

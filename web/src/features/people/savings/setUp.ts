@@ -107,17 +107,19 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
   const reviewed = await reviewSteps(user, {
     title: label,
     effect: effectOf(steps),
+    amount: null,
     gas: { wei, nativeToken },
     ...alone,
   });
+  const step = { label, terms: { amount: null } };
   if (!exists) {
     const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
     const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);
-    await transact(reviewed, { label, call });
+    await transact(reviewed, { ...step, call });
   }
-  await transact(reviewed, { label, call: { chainId: home.chainId, to: safe, data } });
+  await transact(reviewed, { ...step, call: { chainId: home.chainId, to: safe, data } });
   // The first check-in enables alerts on all devices through the indexer. It is optional, and the savings page offers
   // it again if it fails.
-  await transact(reviewed, { label, call: moduleOf(site).call("checkIn", [safe]) }).catch(() => undefined);
+  await transact(reviewed, { ...step, call: moduleOf(site).call("checkIn", [safe]) }).catch(() => undefined);
   return safe;
 }

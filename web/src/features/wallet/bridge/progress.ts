@@ -8,7 +8,7 @@ import { eventsOf, type Found } from "../../../chain/events";
 import type { Entry } from "../../../chain/journal";
 import { amountOf, gather, type Position } from "../../../chain/position";
 import type { Site, Token } from "../../../chain/site";
-import { amountText, isSameAddress } from "../../../ui/text";
+import { amountText, isSameAddress, exactText } from "../../../ui/text";
 import type { ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 
@@ -131,6 +131,7 @@ export async function progressOf({ from, to }: Route, id: string): Promise<Progr
   const action = {
     label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
     call: callOn(from.chain, bridgeOf(from).reclaim(id)),
+    terms: { arrives: exactText(amount, from) },
   };
   return {
     state: t("The transfer failed on {name}. You can reclaim your tokens, but not the fee.", { name: to.chain.name }),

@@ -160,8 +160,8 @@ const arrival = ({ address }: ConnectedAccount, token: Token, amount: bigint, pr
   until(async () => (await balanceOf(token, address)) >= amount, progress);
 
 /** Returns a plan that only waits, so that funds that are about to arrive are not moved a second time. */
-const waitingPlan = ({ verb }: Context, run: Plan["run"]): Plan => ({
-  terms: { title: t("Wait for funds and {verb}", { verb }), when: t("Within a minute") },
+const waitingPlan = ({ verb }: Context, missing: string, run: Plan["run"]): Plan => ({
+  terms: { title: t("Wait for funds and {verb}", { verb }), amount: missing, when: t("Within a minute") },
   run,
 });
 
@@ -184,7 +184,7 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
     if (!isEnough) throw notFunded(t("Your deposit has arrived, but no single game balance is large enough yet."));
   };
   const lacks = amount - held - sumIn(pending, token);
-  if (lacks <= 0n) return waitingPlan(context, wait);
+  if (lacks <= 0n) return waitingPlan(context, exactText(amount - held, token), wait);
   const [onChain, fee, room] = await Promise.all([
     balanceOf(token, address),
     depositFee(site),
@@ -288,7 +288,7 @@ async function withdrawalPlan(context: Context, { token: wanted, amount, held }:
   const max = isNative ? await maxInstantWithdrawal(site) : 0n;
   const wait: Plan["run"] = (progress) => arrival(user, token, amount, progress);
   const soon = pending.filter(({ isMoving, holds }) => isMoving && holds !== undefined && holds.amount <= max);
-  if (held + sumIn(soon, token) >= amount) return waitingPlan(context, wait);
+  if (held + sumIn(soon, token) >= amount) return waitingPlan(context, exactText(amount - held, token), wait);
 
   const balances = balancesIn(accounts, token.asset);
   const reserve = isNative ? RESERVED_GAS * gasPrice : 0n;

@@ -183,7 +183,11 @@ export class Draft {
     const digest = digestOf(fileIdOf(bytes).cid);
     const now = await parcelOn(site, this.cell);
     if (now.digest !== digest || now.size !== bytes.length) {
-      await transact(user, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
+      await transact(user, {
+        label: t("Publish"),
+        call: worldOf(site).call("build", [x, y, digest, bytes.length]),
+        terms: { amount: null },
+      });
     }
     const own = [...new Set(scene.models.map(fileKey))].flatMap((key) => this.files.get(key)?.stored ?? []);
     await upload([bytes, ...own], { parcel: [x, y] });

@@ -10,7 +10,7 @@ import { Terms } from "../../../ui/fields";
 import { rich, t } from "../../../ui/language";
 import { ListState, NextPage, usePageQuery } from "../../../ui/lists";
 import { Age, Empty, Pending, Section } from "../../../ui/parts";
-import { amountText, momentText } from "../../../ui/text";
+import { amountText, momentText, exactText } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
 import { FileLink } from "../files/FileLink";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
@@ -125,7 +125,7 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
   const label = t("Post response");
   const response = async (): Promise<string> => {
     const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
-    await transact(await requireAccount(), { label, call });
+    await transact(await requireAccount(), { label, call, terms: { amount: null } });
     return t("Your response was posted.");
   };
   return (
@@ -144,10 +144,14 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
   );
 }
 
-function ExpireForm({ site, complaint }: Props) {
+function ExpireForm({ site, complaint, rules }: Props) {
   const label = t("Refund fee");
   const expireComplaint = async (): Promise<string> => {
-    await transact(await requireAccount(), { label, call: filesOf(site).call("expireComplaint", [complaint.id]) });
+    await transact(await requireAccount(), {
+      label,
+      call: filesOf(site).call("expireComplaint", [complaint.id]),
+      terms: { arrives: exactText(rules.fee, site.cos), to: complaint.plaintiff },
+    });
     return t("The fee was refunded.");
   };
   return <ActionForm look="primary" label={label} action={expireComplaint} />;

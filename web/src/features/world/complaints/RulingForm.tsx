@@ -65,7 +65,11 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
     if (ruling === undefined) throw new UserFacingError("NO_RULING", t("Choose a ruling."));
     const [label, upheld, until] = ruling;
     await requireSubject(site, complaint);
-    await transact(user, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
+    await transact(user, {
+      label,
+      call: filesOf(site).call("rule", [complaint.id, upheld, until]),
+      terms: { amount: null },
+    });
     return t("Your ruling was recorded.");
   };
   const options = Object.entries(rulings).map(([name, [caption]]) => [name, caption] as const);

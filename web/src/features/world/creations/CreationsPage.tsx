@@ -17,7 +17,7 @@ import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../../ui/parts";
 import { showSheet } from "../../../ui/Sheet";
-import { amountText, isSameAddress } from "../../../ui/text";
+import { amountText, isSameAddress, exactText } from "../../../ui/text";
 import { readAmount } from "../../../ui/typedAmount";
 import { ActionForm } from "../../../chain/useAction";
 import { MarketTabs } from "../../market/MarketTabs";
@@ -214,7 +214,11 @@ function Picture({
 function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedCreation }) {
   const typed = useSignal("");
   const set = async (label: string, wanted: bigint): Promise<string> => {
-    await transact(await requireAccount(), { label, call: worldOf(site).call("setPrice", [BigInt(id), wanted]) });
+    await transact(await requireAccount(), {
+      label,
+      call: worldOf(site).call("setPrice", [BigInt(id), wanted]),
+      terms: { amount: exactText(wanted, site.cos) },
+    });
     return label;
   };
   const change = async (): Promise<string> => {

@@ -10,7 +10,7 @@ import { UserFacingError, mayHaveGone } from "../../../ui/userFacingError";
 import { asReverted } from "../../../chain/reverted";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
-import { amountText } from "../../../ui/text";
+import { amountText, exactText } from "../../../ui/text";
 import { assetsOf, worldOf } from "../contracts";
 import { lockWith } from "./tokenGate";
 import { upload } from "../upload";
@@ -110,6 +110,7 @@ export async function publishCreation(user: ConnectedAccount, given: NewCreation
     label: t("Publish {name}", { name }),
     call: world.call("publish", [creation.uri, ...terms]),
     terms: {
+      amount: exactText(price, site.cos),
       when: t("Anyone can buy it for {price}. Only the price can be changed later.", {
         price: amountText(price, site.cos),
       }),

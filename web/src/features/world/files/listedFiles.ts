@@ -66,7 +66,11 @@ export async function pinFile(user: ConnectedAccount, file: File, { space, used 
   const contract = site.contract("Files", FILES);
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
     if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
-    await transact(user, { label: t("Register file"), call: contract.call("pin", [digestOf(cid), size]) });
+    await transact(user, {
+      label: t("Register file"),
+      call: contract.call("pin", [digestOf(cid), size]),
+      terms: { amount: sizeText(size) },
+    });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }, { server: site.server }).catch(
     (cause: ServerError): never => {
@@ -77,7 +81,7 @@ export async function pinFile(user: ConnectedAccount, file: File, { space, used 
 
 export async function unpinFile(user: ConnectedAccount, cid: string): Promise<void> {
   const call = user.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
-  await transact(user, { label: t("Remove file"), call });
+  await transact(user, { label: t("Remove file"), call, terms: { effect: cid, amount: null } });
 }
 
 function rejectionOf(code: string): string {
