@@ -2,7 +2,7 @@ import type { GameResult, Standings } from "../api/indexerApi";
 import { FIRST_RATING, ratingsAfter } from "./rating";
 
 /** Maximum number of rated games between the same two players per day. */
-const DAILY_GAMES = 3;
+export const DAILY_GAMES = 3;
 /** A rating is provisional until its player has had this many distinct opponents. */
 export const MIN_OPPONENTS = 10;
 

@@ -6,6 +6,7 @@ import {
   type Transaction,
 } from "../../protocol/layer2/transactions/transactions";
 import type { ChannelKey } from "../keys/channelKey";
+import { typedSignature } from "../keys/typedSignature";
 import { l2Digests, l2Domain, type L2Venue } from "./l2Domain";
 
 /**
@@ -63,7 +64,7 @@ export async function walletSigner(
       const named = Object.entries({ ...fields, ...leafContext, ...signerAccount, signerSlot }).map(([name, value]) => {
         return [name, value instanceof Uint8Array ? hexlify(value) : value] as const;
       });
-      const signed = await wallet.signTypedData(l2Domain(venue), types, Object.fromEntries(named));
+      const signed = await typedSignature(wallet, l2Domain(venue), types, Object.fromEntries(named));
       return getBytes(Signature.from(signed).compactSerialized);
     },
   };

@@ -5,6 +5,7 @@ import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
+import { typedSignature } from "../keys/typedSignature";
 import type { Fetch } from "../transport/fetch";
 import { exitBytes, fillOffer, type Exit } from "./exit";
 import { L2Account } from "./l2Account";
@@ -194,7 +195,7 @@ export class Layer2 {
    */
   async lend(wallet: Pick<Signer, "signTypedData">, terms: Loan): Promise<void> {
     const loan = { ...terms, borrower: await addressOf(terms.borrower, this.sequencer.names) };
-    await this.sequencer.lend(loan, await wallet.signTypedData(l2Domain(this.venue), LOAN_TYPES, loan));
+    await this.sequencer.lend(loan, await typedSignature(wallet, l2Domain(this.venue), LOAN_TYPES, loan));
   }
 
   private async claimUnless(isFillEnough: boolean, exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {

@@ -19,6 +19,7 @@ import {
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { KnownErrors, PreparedCall } from "../chain/preparedCall";
 import { SdkError } from "../errors";
+import { typedSignature } from "../keys/typedSignature";
 import { paymentIn, withContracts, type KnownContract } from "../receivers/receiverRule";
 import { requireReceiver } from "../receivers/requireReceiver";
 
@@ -206,7 +207,7 @@ export class MarketClient {
    */
   async sign(signer: Pick<Signer, "signTypedData">, order: MarketOrder): Promise<SignedOrder> {
     const { domain, types, message } = this.typedData(order);
-    return { venue: this.venue, order, signature: await signer.signTypedData(domain, types, message) };
+    return { venue: this.venue, order, signature: await typedSignature(signer, domain, types, message) };
   }
 
   /**

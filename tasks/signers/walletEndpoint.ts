@@ -1,4 +1,5 @@
 import { Transaction, type TransactionLike } from "ethers";
+import { normalizedSignature } from "../../protocol/walletSignature";
 import { NoWalletResponseError, type Signed } from "../../sdk/chain/signOrSend";
 import { classifyRejection } from "../../protocol/broadcastError";
 import { RpcError } from "../../runtime/chain/endpoints/rpc";
@@ -90,7 +91,7 @@ export class WalletEndpoint {
           "Clef, set SIGNER_RPC to Clef's own URL.",
       );
     }
-    return (await explained(this.url, this.client.signTypedData(method, account, payload, NEVER))) as string;
+    return this.signatureIn(this.client.signTypedData(method, account, payload, NEVER));
   }
 
   async signMessage(account: string, data: string): Promise<string> {
@@ -98,7 +99,13 @@ export class WalletEndpoint {
     if (method === undefined) {
       throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
     }
-    return (await explained(this.url, this.client.request(method, [data, account], NEVER))) as string;
+    return this.signatureIn(this.client.request(method, [data, account], NEVER));
+  }
+
+  private async signatureIn(response: Promise<unknown>): Promise<string> {
+    const signature = normalizedSignature(await explained(this.url, response));
+    if (signature === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} returned no signature.`);
+    return signature;
   }
 
   /** Throws if the wallet changed the transaction. Only the gas settings may differ. */

@@ -159,9 +159,10 @@ describe("Web app: a user with a connected wallet", () => {
     expect(await home.token.cos.allowance(user.address, home.delegation)).to.equal(0n);
   });
 
-  it("sees a yearly delegation reward rate equal to the 50% cap less the validator's commission", async () => {
+  it("sees a yearly delegation reward rate equal to the 50% cap less the proposer's bonus and the commission", async () => {
     const [validator] = (await view()).delegation.validators;
-    expect(validator?.yearlyBps).to.equal((5_000n * (10_000n - (validator?.commissionBps ?? 0n))) / 10_000n);
+    const gross = (5_000n * (10_000n - (await home.delegation.PROPOSER_BPS()))) / 10_000n;
+    expect(validator?.yearlyBps).to.equal((gross * (10_000n - (validator?.commissionBps ?? 0n))) / 10_000n);
   });
 
   it("can undelegate right after delegating, even if the node estimates gas in the block of the delegation", async () => {

@@ -20,6 +20,11 @@ describe("Web app: UnsavedRuns (daily challenge scores not yet submitted)", () =
     expect([best(), best(undefined, 1, 2)]).to.deep.equal([9, 0]);
   });
 
+  it("keeps the best accepted run for its player to watch", async () => {
+    for (const score of [5, 9, 7]) await visit("ada").submit(runOf(score), async () => "accepted");
+    expect(["ada", "bob"].map((player) => visit(player).saved(runOf(0))?.score)).to.deep.equal([9, undefined]);
+  });
+
   it("passes an anonymous visitor's run to the account that signs in, but never from one account to another", () => {
     visit().keep(runOf(5));
     expect(best("ada")).to.equal(5);

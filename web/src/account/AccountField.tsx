@@ -17,6 +17,8 @@ export interface TypedAccount {
   /** The account that the entered text resolves to, or undefined until it has been resolved. */
   readonly account: Account | undefined;
   readonly problem: string | undefined;
+  /** True if an empty field stands for the user's own address. */
+  readonly hasDefault: boolean;
   /**
    * Resolves the entered text again.
    * @throws UserFacingError if it cannot be resolved, or if the name now belongs to a different address than the field
@@ -58,7 +60,7 @@ export function useTypedAccount(site: Site, own = ""): TypedAccount {
     return account;
   };
   const { account, problem } = found.value.of === of ? found.value : {};
-  return { text, account, problem, resolve };
+  return { text, account, problem, resolve, hasDefault: own !== "" };
 }
 
 interface FieldProps {
@@ -75,6 +77,7 @@ export function AccountField({ label, of, placeholder = t("Name or 0x…") }: Fi
   return (
     <>
       <TextField label={label} value={text} placeholder={placeholder} />
+      {of.hasDefault && <small class="muted">{t("If you leave this empty, your own address is used.")}</small>}
       {note && (
         <small key={note} class="muted" aria-live="polite">
           {problem ?? <code translate={false}>{note}</code>}

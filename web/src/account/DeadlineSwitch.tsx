@@ -1,15 +1,15 @@
-import { Signature, hexlify, toUtf8Bytes } from "ethers";
+import { Signature } from "ethers";
 import { NO_ACCOUNT } from "../../../protocol/api/push";
-import { askWallet, type WalletAccount } from "../chain/wallet";
+import { type WalletAccount, signText } from "../chain/wallet";
 import { t } from "../ui/language";
 import type { Subscriber } from "./notifications";
 import { NotificationSwitch } from "./NotificationSwitch";
 
-function subscriberOf({ wallet, address }: WalletAccount): Subscriber {
+function subscriberOf(user: WalletAccount): Subscriber {
   return {
     account: { index: NO_ACCOUNT },
     async signText(text) {
-      const signature = await askWallet(wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
+      const signature = await signText(user, text);
       return Signature.from(signature).compactSerialized;
     },
   };

@@ -130,6 +130,11 @@ export function NewWords({ afterwards }: { readonly afterwards?: () => void }) {
             "This is your recovery phrase. Write down the 12 words and keep them secret. Anyone who has them can take your funds.",
           )}
         </p>
+        <p>
+          {t(
+            "This browser may delete its copy of your recovery phrase, as Safari does after seven days without a visit. Only your written copy restores your funds.",
+          )}
+        </p>
         <WordList words={words} />
         <button
           class="primary"

@@ -1,7 +1,7 @@
 import { readyNetwork, server } from "../chain/networkState";
 import { useCachedQuery, type QueryResult } from "../chain/queries";
 import { ask } from "../../../sdk/site/server";
-import { playerAddress } from "./remembered";
+import { playerAddress, guest } from "./remembered";
 
 /** The summary of a player's L2 accounts that is shown on every page. */
 export interface AccountSummary {
@@ -23,9 +23,14 @@ interface Account {
  */
 export function useAccountSummary(): QueryResult<AccountSummary | undefined> {
   const owner = readyNetwork() && playerAddress();
-  return useCachedQuery(`summary ${owner}`, async () => (owner ? readAccountSummary(owner) : undefined), {
-    topics: [owner],
-  });
+  // A guest who has signed up still finishes its games.
+  const leaving = guest.value === owner ? undefined : guest.value;
+  const read = async (): Promise<AccountSummary | undefined> => {
+    if (!owner) return undefined;
+    const own = await readAccountSummary(owner);
+    return leaving ? { ...own, tables: [...own.tables, ...(await readAccountSummary(leaving)).tables] } : own;
+  };
+  return useCachedQuery(`summary ${owner} ${leaving}`, read, { topics: [owner, leaving] });
 }
 
 async function readAccountSummary(owner: string): Promise<AccountSummary> {

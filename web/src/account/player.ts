@@ -124,9 +124,12 @@ export async function playOnHere(session: SessionId): Promise<void> {
   );
 }
 
-/** Returns the player's or the guest's account using the session key stored in this browser, without any prompt. */
-export async function knownPlayer(choosing?: Choosing): Promise<PlayerAccount | undefined> {
-  const address = player.value?.address ?? guest.value;
+/**
+ * Returns the player's or the guest's account using the session key stored in this browser, without any prompt.
+ * @param isGuest Selects the guest, who finishes its games even if an account has signed in.
+ */
+export async function knownPlayer(choosing?: Choosing, isGuest = false): Promise<PlayerAccount | undefined> {
+  const address = isGuest ? guest.value : (player.value?.address ?? guest.value);
   return address === undefined ? undefined : returning(server, requireNetwork(), address, store, choosing);
 }
 

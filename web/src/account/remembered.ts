@@ -3,6 +3,7 @@ import { parseStored } from "../ui/storedJson";
 
 const KEY = "player";
 const GUEST_KEY = "guest";
+const FORMER_GUESTS_KEY = "former-guests";
 
 /** A passkey's id, and the domain that it belongs to. */
 export interface Passkey {
@@ -41,6 +42,15 @@ export const guest = signal(readGuest());
 /** Returns the address under which this browser plays, in lower case. It is the signed-in account's, or the guest's. */
 export const playerAddress = (): string | undefined => remembered.value?.address.toLowerCase() ?? guest.value;
 
+const formerGuests = (): readonly string[] => localStorage.getItem(FORMER_GUESTS_KEY)?.split(" ") ?? [];
+
+/** Returns the addresses of all guests that this browser has had. Their games belong to whoever uses it. */
+export const ownGuests = (): readonly string[] => [...formerGuests(), ...(guest.value ? [guest.value] : [])];
+
+/** Returns the first of a table's players that is the signed-in account or, failing that, one of this browser's guests. */
+export const ownAmong = (owners: readonly string[]): string | undefined =>
+  [playerAddress(), ...ownGuests()].find((address) => owners.includes(address ?? ""));
+
 addEventListener("storage", ({ key }) => {
   guest.value = readGuest();
   if (key === KEY || key === null) remembered.value = read();
@@ -58,6 +68,7 @@ export function forget(): void {
 }
 
 export function rememberGuest(address: string | undefined): void {
+  if (guest.value !== undefined) localStorage.setItem(FORMER_GUESTS_KEY, ownGuests().join(" "));
   if (address === undefined) localStorage.removeItem(GUEST_KEY);
   else localStorage.setItem(GUEST_KEY, address);
   guest.value = address;

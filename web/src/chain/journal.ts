@@ -1,4 +1,4 @@
-import { ask } from "../../../sdk/site/server";
+import { ask, type ServerError } from "../../../sdk/site/server";
 import { isSameAddress } from "../ui/text";
 import { isContract, timeOf, type Chain } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
@@ -34,6 +34,9 @@ const SUBMITTING_MS = 90_000;
 /** The sequencer's rejections after which the same transaction can still be accepted. */
 const TEMPORARY = ["BUSY", "RATE_LIMITED", "L1_UNAVAILABLE"];
 
+/** The responses about a transaction after which there is no need to ask again. */
+const SETTLED = ["certified", "final", "UNKNOWN_TRANSACTION"];
+
 /** The `chainId` of journal entries for layer 2. */
 export const LAYER_2 = 0;
 
@@ -63,6 +66,10 @@ export interface Entry extends Partial<Asked> {
   readonly isForced?: boolean;
   /** True once a later layer 2 transaction has been checked against this one, which ended without a receipt. */
   readonly isChecked?: true;
+  /** True once a confirmed layer 2 transaction can no longer be rolled back, or the sequencer has forgotten it. */
+  readonly isSettled?: true;
+  /** True once the user has dismissed the notice that this transaction was rolled back. */
+  readonly isDismissed?: true;
   /** The ID of the `partial` entry of the payment that this transaction is a part of. */
   readonly partOf?: string;
   /**
@@ -71,9 +78,19 @@ export interface Entry extends Partial<Asked> {
    * - `proposed`: a contract account returned its own internal hash, and is waiting for its owners to approve.
    * - `cancelled`: the nonce was used by an empty transfer to the account itself, which is how wallets cancel.
    * - `replaced`: the nonce was used by a different or unidentified transaction, or sending it again was rejected.
+   * - `rolledBack`: the sequencer confirmed it, and then undid it.
    * - `partial`: the entry is a {@link PartialEntry}.
    */
-  readonly state: "asked" | "sent" | "proposed" | "done" | "failed" | "cancelled" | "replaced" | "partial";
+  readonly state:
+    | "asked"
+    | "sent"
+    | "proposed"
+    | "done"
+    | "failed"
+    | "cancelled"
+    | "replaced"
+    | "rolledBack"
+    | "partial";
   readonly hash?: string;
   readonly logs?: readonly ReceiptLog[];
 }
@@ -103,6 +120,11 @@ export const isPartial = (entry: Entry): entry is PartialEntry => entry.state ==
 const isOnChain = (entry: Entry): entry is ChainEntry => entry.chainId !== LAYER_2;
 
 export const isOpen = ({ state }: Entry): boolean => ["asked", "sent", "proposed"].includes(state);
+
+export const isNewRollback = ({ state, isDismissed }: Entry): boolean => state === "rolledBack" && !isDismissed;
+
+const mayBeRolledBack = ({ chainId, state, isSettled }: Entry): boolean =>
+  chainId === LAYER_2 && state === "done" && !isSettled;
 
 /**
  * The history of the transactions that an account has sent from this browser, newest first. It is shared by all tabs
@@ -139,7 +161,7 @@ export class Journal {
     );
     if (open === undefined) return;
     const sentence =
-      open.state === "asked" && chainId !== LAYER_2
+      open.state === "asked" && chainId !== LAYER_2 && !this.wallet?.hasNoWindow
         ? t(
             "Your wallet has not responded to “{label}”. Check its activity. If it sent nothing, select “Stop waiting”.",
             {
@@ -172,7 +194,11 @@ export class Journal {
   replace(removed: readonly string[], added: readonly Entry[]): void {
     const kept = this.entries().filter(({ id }) => !removed.includes(id));
     const all = [...added, ...kept].sort((a, b) => b.at - a.at);
-    this.write(all.filter((each, index) => index < RETAINED_ENTRIES || isOpen(each) || isPartial(each)));
+    this.write(
+      all.filter(
+        (each, index) => index < RETAINED_ENTRIES || [isOpen, isPartial, isNewRollback].some((is) => is(each)),
+      ),
+    );
   }
 
   /** Refreshes a pending entry from its chain and returns it. Returns undefined if the entry has been removed. */
@@ -186,6 +212,26 @@ export class Journal {
     const now = find();
     // Another tab may have changed it meanwhile.
     return change === undefined || now?.state !== entry.state ? now : this.put({ ...entry, ...change });
+  }
+
+  /**
+   * Asks the sequencer about the confirmed layer 2 transactions that it could still roll back.
+   * @param since Older entries are left out, in Unix milliseconds.
+   * @returns True if it has rolled one back.
+   */
+  async findRollbacks({ server }: Site, since = 0): Promise<boolean> {
+    let hasFound = false;
+    for (const { id, hash } of this.entries().filter((entry) => mayBeRolledBack(entry) && entry.at >= since)) {
+      const { status } = await ask<{ readonly status: string }>(server, `/rollup/transactions/${hash}`).catch(
+        ({ code }: ServerError) => ({ status: code }),
+      );
+      const entry = this.entries().find((each) => each.id === id);
+      if (entry === undefined) continue;
+      if (status === "rolledBack") this.put({ ...entry, state: "rolledBack" });
+      else if (SETTLED.includes(status)) this.put({ ...entry, isSettled: true });
+      hasFound ||= status === "rolledBack";
+    }
+    return hasFound;
   }
 
   /** Returns true on the first of every few polls in which a signed transaction was not found. */

@@ -11,6 +11,7 @@ import { classifyRejection, type BroadcastRejection } from "../../../protocol/br
 import { shorten } from "../../../protocol/shorten";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import type { Chain } from "./chain";
+import { explain } from "./explain";
 import type { TextStore } from "./journal";
 import { UserFacingError } from "../ui/userFacingError";
 import { RpcError } from "./rpc";
@@ -41,39 +42,42 @@ type Request = Readonly<Record<"to" | "data" | "value" | "gas" | "gasPrice", str
  */
 export function keyWallet(site: Site, owner: Owner): Wallet {
   let chain = site.home;
-  return {
-    hasNoWindow: true,
-    async request({ method, params = [] }) {
-      switch (method) {
-        case "eth_accounts":
-        case "eth_requestAccounts":
-          return [owner.address];
-        case "eth_chainId":
-          return toQuantity(chain.chainId);
-        case "wallet_switchEthereumChain":
-          chain = site.chain(Number((params[0] as { readonly chainId: string }).chainId));
-          return null;
-        case "personal_sign":
-          return (await sign(owner, hashMessage(getBytes(params[0] as string)))).serialized;
-        case "eth_signTypedData_v4": {
-          const { domain, types, message } = JSON.parse(params[1] as string) as TypedData;
-          const { EIP712Domain: _, ...own } = types as Record<string, TypedDataField[]>;
-          return (await sign(owner, TypedDataEncoder.hash(domain, own, message))).serialized;
-        }
-        case "eth_sendTransaction": {
-          const [request, onSigned, store] = params as [Request & { readonly chainId: string }, OnSigned?, TextStore?];
-          return send(site.chain(Number(request.chainId)), owner, request, onSigned, store);
-        }
-        case "eth_sendRawTransaction": {
-          const [signed, store] = params as [string, TextStore?];
-          const transaction = Transaction.from(signed);
-          return broadcast(site.chain(Number(transaction.chainId)), transaction, store);
-        }
-        default:
-          throw new UserFacingError("UNSUPPORTED", t("This account does not support that action."));
+  const respond: Wallet["request"] = async ({ method, params = [] }) => {
+    switch (method) {
+      case "eth_accounts":
+      case "eth_requestAccounts":
+        return [owner.address];
+      case "eth_chainId":
+        return toQuantity(chain.chainId);
+      case "wallet_switchEthereumChain":
+        chain = site.chain(Number((params[0] as { readonly chainId: string }).chainId));
+        return null;
+      case "personal_sign":
+        return (await sign(owner, hashMessage(getBytes(params[0] as string)))).serialized;
+      case "eth_signTypedData_v4": {
+        const { domain, types, message } = JSON.parse(params[1] as string) as TypedData;
+        const { EIP712Domain: _, ...own } = types as Record<string, TypedDataField[]>;
+        return (await sign(owner, TypedDataEncoder.hash(domain, own, message))).serialized;
       }
-    },
+      case "eth_sendTransaction": {
+        const [request, onSigned, store] = params as [Request & { readonly chainId: string }, OnSigned?, TextStore?];
+        return send(site.chain(Number(request.chainId)), owner, request, onSigned, store);
+      }
+      case "eth_sendRawTransaction": {
+        const [signed, store] = params as [string, TextStore?];
+        const transaction = Transaction.from(signed);
+        return broadcast(site.chain(Number(transaction.chainId)), transaction, store);
+      }
+      default:
+        throw new UserFacingError("UNSUPPORTED", t("This account does not support that action."));
+    }
   };
+  return { hasNoWindow: true, request: (request) => respond(request).catch(throwExplained) };
+}
+
+/** Any unexpected error comes before a broadcast. It must not be taken for the failure of an external wallet. */
+async function throwExplained(cause: unknown): Promise<never> {
+  throw cause instanceof UserFacingError ? cause : new UserFacingError("NOT_SIGNED", await explain(cause), { cause });
 }
 
 async function sign(owner: Owner, digest: string): Promise<Signature> {

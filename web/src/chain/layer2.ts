@@ -125,6 +125,12 @@ async function clientOf(user: ConnectedAccount, index: number): Promise<Client> 
   for (const entry of journal.entries()) {
     const isOwn = entry.id === client?.unconfirmed;
     if (isOwn && entry.state === "done") client = undefined;
+    if (entry.state === "rolledBack" && !entry.isChecked) {
+      // The nonces that the clients remember were rolled back too.
+      journal.put({ ...entry, isChecked: true });
+      known.clear();
+      client = undefined;
+    }
     if (entry.chainId !== LAYER_2 || entry.state !== "replaced" || entry.isChecked) continue;
     journal.put({ ...entry, isChecked: true });
     // This client does not know the nonce of a transaction from another tab, or from before a reload.

@@ -142,8 +142,7 @@ async function signPermit(
       types: { Permit: typedFields(PERMIT) },
       message: { owner, spender, value, nonce, deadline },
     });
-    // Some hardware wallets return v as 0 or 1 instead of 27 or 28.
-    const v = 27 + (Number(dataSlice(signature, 64)) % 27);
+    const v = Number(dataSlice(signature, 64));
     const r = dataSlice(signature, 0, 32);
     const s = dataSlice(signature, 32, 64);
     // Simulate the permit, because some tokens have a domain and nonces but a nonstandard `permit` function.

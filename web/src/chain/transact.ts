@@ -190,7 +190,7 @@ export function withinGas(user: ConnectedAccount, wei: bigint): ConnectedAccount
 const REPLACED = [
   "REPLACED",
   t(
-    "This transaction was replaced or is no longer tracked, but it may have gone through. Check your wallet before you send it again.",
+    "This transaction was replaced or is no longer tracked, but it may have gone through. Check your balances before you send it again.",
   ),
 ] as const;
 const UNFINISHED: Readonly<Record<string, readonly [code: UserFacingErrorCode, sentence: string]>> = {

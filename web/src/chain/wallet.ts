@@ -1,4 +1,5 @@
-import { toQuantity } from "ethers";
+import { hexlify, toQuantity, toUtf8Bytes } from "ethers";
+import { normalizedSignature } from "../../../protocol/walletSignature";
 import type { Chain } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
 import { isSameAddress } from "../ui/text";
@@ -118,5 +119,16 @@ export async function signTyped(account: WalletAccount, chain: Chain, data: Type
     message: data.message,
   };
   const text = JSON.stringify(whole, (_, value: unknown) => (typeof value === "bigint" ? `${value}` : value));
-  return askWallet(account.wallet, "eth_signTypedData_v4", account.address, text);
+  return askToSign(account.wallet, "eth_signTypedData_v4", account.address, text);
+}
+
+/** Asks the wallet to sign a text (EIP-191). */
+export const signText = ({ wallet, address }: WalletAccount, text: string): Promise<string> =>
+  askToSign(wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
+
+/** Every signature enters the web app here, and has its normal form afterwards. */
+async function askToSign(wallet: Wallet, method: string, ...params: readonly string[]): Promise<string> {
+  const signature = normalizedSignature(await askWallet<unknown>(wallet, method, ...params));
+  if (signature === undefined) throw new UserFacingError("BAD_SIGNATURE", t("Your wallet did not return a signature."));
+  return signature;
 }

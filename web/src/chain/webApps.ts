@@ -127,11 +127,16 @@ export interface FreeNames {
   domainOf(site: Site): Promise<string | undefined>;
   /**
    * Returns the name, in ENS form, for the label that the user entered.
-   * @throws UserFacingError if the label is invalid or the name is taken.
+   * @throws UserFacingError if the label is invalid.
    */
-  available(site: Site, label: string, domain: string): Promise<string>;
-  /** Registers a name for the account, and makes it the account's primary name. */
-  claim(user: ConnectedAccount, name: string): Promise<void>;
+  nameOf(label: string, domain: string): string;
+  /** Throws UserFacingError `NAME_TAKEN` if a name has an owner. */
+  requireFree(site: Site, name: string): Promise<void>;
+  /**
+   * Registers a name for the account, and makes it the account's primary name.
+   * @param onWait Called if the sponsor is unavailable, in which case the request is repeated.
+   */
+  claim(user: ConnectedAccount, name: string, onWait?: () => void): Promise<void>;
 }
 
 export interface NameResolver {

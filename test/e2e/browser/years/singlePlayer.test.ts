@@ -98,6 +98,8 @@ describe("Web app: single-player games", () => {
     await link(page, "Leaderboard").click();
     await see(page, "1 score");
     await audit(page, "leaderboard");
+    await link(page, "Watch").click();
+    await see(page, `Verified in your browser. Score: ${score}`);
   });
 
   it("lets another browser verify a leaderboard score by replaying it after the day ends", async () => {

@@ -164,7 +164,7 @@ describe("Web app: two players without a wallet", () => {
     await see(region(bob.page, "Result"), /^Quest( complete)?: Twins$/);
     await audit(bob.page, "quest-result-phone");
 
-    await ada.page.goto("/market");
+    for (const { page } of [ada, bob]) await page.goto("/market");
     await button(region(ada.page, "Inventory"), "Sell").click();
     await ada.page.getByLabel("Price").fill("0.004");
     await button(ada.page, "Continue").click();
@@ -172,6 +172,8 @@ describe("Web app: two players without a wallet", () => {
     await confirm(ada.page);
     await button(ada.page, "Cancel listing (0.004 BNB)").waitFor();
     await expectAccessible(ada.page);
+    // A market that is already open shows the new listing.
+    await button(bob.page, "Buy for 0.004 BNB").waitFor();
     // Two reviews of the last piece: the second one pays nothing.
     const late = await bob.context.newPage();
     for (const page of [late, bob.page]) {

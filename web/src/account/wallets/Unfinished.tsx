@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect } from "preact/hooks";
-import { LAYER_2, isOpen, isPartial, type Entry } from "../../chain/journal";
+import { LAYER_2, isOpen, isPartial, type Entry, isNewRollback } from "../../chain/journal";
 import type { ConnectedAccount } from "../../chain/transact";
 import { readAgain } from "../../chain/queries";
 import { t } from "../../ui/language";
@@ -10,6 +10,9 @@ import { PartialPayment, type SendRest } from "./PartialPayment";
 const POLL_MS = 1_500;
 /** A multisig proposal can be pending for days, so it is checked only once in this many polls. */
 const POLLS_PER_PROPOSAL = 40;
+/** Rollbacks are looked for once in this many polls. After the first time, only recent transactions are checked. */
+const POLLS_PER_ROLLBACK = 6;
+const RECENT_MS = 600_000;
 /** Age at which a pending transaction is listed, even if the button that sent it is still waiting for it. */
 const SLOW_MS = 20_000;
 
@@ -19,11 +22,15 @@ const ENTRY_STATES: Readonly<Partial<Record<Entry["state"], string>>> = {
   proposed: t("waiting for your account’s owners to sign."),
   done: t("confirmed."),
   failed: t("failed. You paid only the gas fee."),
+  rolledBack: t("the game server confirmed this, but then undid it. Nothing was paid or received."),
   cancelled: t("cancelled in your wallet."),
   replaced: t("your wallet has since sent a transaction, which may be this one. Check your balances."),
 };
 
-function stateText(entry: Entry): string | undefined {
+function stateText(entry: Entry, { wallet }: ConnectedAccount): string | undefined {
+  if (entry.state === "asked" && entry.signed === undefined && wallet.hasNoWindow) {
+    return t("not signed yet, so nothing was sent.");
+  }
   if (entry.signed !== undefined && entry.state === "replaced") {
     return t("no longer pending. Check your balance to see whether it went through.");
   }
@@ -31,7 +38,7 @@ function stateText(entry: Entry): string | undefined {
   return isResent ? t("pending. This page keeps sending it, so do not send it again.") : ENTRY_STATES[entry.state];
 }
 
-const isUnfinished = (entry: Entry): boolean => isOpen(entry) || isPartial(entry);
+const isUnfinished = (entry: Entry): boolean => isOpen(entry) || isPartial(entry) || isNewRollback(entry);
 
 interface UnfinishedProps {
   readonly user: ConnectedAccount;
@@ -40,7 +47,7 @@ interface UnfinishedProps {
 
 /**
  * Tracks the pending transactions and partly sent payments that no button is waiting for, such as those from a tab that
- * was closed, and shows their outcome.
+ * was closed, and shows their outcome. It also reports a confirmed transaction that was rolled back.
  */
 export function Unfinished({ user, sendRest }: UnfinishedProps) {
   const { journal, site } = user;
@@ -53,7 +60,8 @@ export function Unfinished({ user, sendRest }: UnfinishedProps) {
     const isMisleading = ({ state, partOf }: Entry): boolean =>
       state === "done" && entries.some(({ id }) => id === partOf);
     shown.value = entries.filter(
-      (entry) => !isMisleading(entry) && (isLeft(entry) || shown.value.some(({ id }) => id === entry.id)),
+      (entry) =>
+        !isMisleading(entry) && !entry.isDismissed && (isLeft(entry) || shown.value.some(({ id }) => id === entry.id)),
     );
   };
   // A transaction that an action leaves pending is listed before the action's progress sheet closes.
@@ -61,7 +69,10 @@ export function Unfinished({ user, sendRest }: UnfinishedProps) {
   useEffect(() => {
     let polls = 0;
     const poll = async (): Promise<void> => {
-      const isProposalDue = polls++ % POLLS_PER_PROPOSAL === 0;
+      const count = polls++;
+      const isProposalDue = count % POLLS_PER_PROPOSAL === 0;
+      const since = count === 0 ? 0 : Date.now() - RECENT_MS;
+      if (count % POLLS_PER_ROLLBACK === 0 && (await journal.findRollbacks(site, since))) void readAgain();
       for (const { id, state } of shown.value.filter(isOpen)) {
         if (state === "proposed" && !isProposalDue) continue;
         const entry = await journal.poll(site, id).catch(() => null);
@@ -86,6 +97,11 @@ export function Unfinished({ user, sendRest }: UnfinishedProps) {
     journal.forget(id);
     update();
   };
+  const dismiss = ({ id }: Entry): void => {
+    const entry = journal.entries().find((each) => each.id === id);
+    if (entry !== undefined) journal.put({ ...entry, isDismissed: true });
+    update();
+  };
   return (
     <div ref={keepHeight} class="unfinished" role="status">
       {shown.value.map((entry) =>
@@ -99,7 +115,12 @@ export function Unfinished({ user, sendRest }: UnfinishedProps) {
           />
         ) : (
           <p key={entry.id + entry.state} class="note">
-            {entry.label}: {stateText(entry)} {entry.chainId !== LAYER_2 && <code>{entry.hash}</code>}{" "}
+            {entry.label}: {stateText(entry, user)} {entry.chainId !== LAYER_2 && <code>{entry.hash}</code>}{" "}
+            {isNewRollback(entry) && (
+              <button class="plain" onClick={() => dismiss(entry)}>
+                {t("Dismiss")}
+              </button>
+            )}
             {isOpen(entry) && (
               <button class="plain" onClick={() => forget(entry.id)}>
                 {t("Stop waiting")}

@@ -298,6 +298,9 @@ function DelegationForm({ site, view }: ViewProps) {
         {t(
           "You share the validator’s rewards and risks. You lose 20% if it signs invalid data, and 0.01% for downtime. Undelegating takes {wait}, and you can still be slashed during that time.",
           { wait },
+        )}{" "}
+        {t(
+          "The APR is an estimate at today’s total delegation. It excludes a bonus of 4% of all rewards, which validators receive in turn.",
         )}
       </p>
     </section>

@@ -10,13 +10,15 @@ import { t } from "../../ui/language";
 
 /** Number of emission phases. It mirrors `PHASES` in `EmissionSchedule`. */
 const PHASES = 7n;
+/** The part of each period's rewards that goes to one validator in turn. It mirrors `PROPOSER_BPS` in `Delegation`. */
+const PROPOSER_BPS = 400n;
 
 export interface Validator extends ValidatorPool {
   /** True if the validator is in the active set. Only active validators earn rewards. */
   readonly isActive: boolean;
   /**
    * A delegator's annual reward rate after commission, in basis points, at the current reward rate and total
-   * delegation.
+   * delegation. It leaves out the proposer's bonus, for which a small validator can wait for months.
    */
   readonly yearlyBps: bigint;
 }
@@ -54,7 +56,7 @@ export async function delegationOffer(site: Site, now: bigint): Promise<Delegati
   const gross = streamed < maxBps ? streamed : maxBps;
   const validators = pools.map((pool) => ({
     ...pool,
-    yearlyBps: pool.isActive ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,
+    yearlyBps: pool.isActive ? (gross * (BPS - PROPOSER_BPS) * (BPS - pool.commissionBps)) / (BPS * BPS) : 0n,
   }));
   return { validators, unbondingSeconds };
 }

@@ -210,6 +210,13 @@ export function PersonalActions({
           t("Sites stop showing the attestation. Anyone who already has its file keeps it."),
           consents,
         )}
+      {isWriter && !isSubject && isWithheld && (
+        <p class="note">
+          {t(
+            "The subject is not notified, because this site keeps no list of who is named in a private attestation. Send them this page’s link and the file.",
+          )}
+        </p>
+      )}
       {isWriter &&
         isInForce(attestation, marks.now) &&
         revocation(t("Revoke attestation"), t("Permanently marks the attestation as revoked."), [attestation])}

@@ -1,4 +1,5 @@
 import { effect } from "@preact/signals";
+import { Signature } from "ethers";
 import { bytesToHex } from "../../../../protocol/hex";
 import { secretData } from "../../../../protocol/nostr/chat";
 import type { Chat, SignBinding } from "../../../../sdk/chat/chat";
@@ -8,9 +9,9 @@ import { bindingDigest } from "../../../../sdk/chat/profile";
 import { nobleSignatures } from "../../../../sdk/keys/nobleSignatures";
 import { openedAccount } from "../../../../sdk/site/playerAccount";
 import { ownWords } from "../../account/owner";
+import type { OwnerSecret } from "../../account/ownerSecret";
 import type { Remembered } from "../../account/remembered";
 import { signIn } from "../../account/SignInSheet";
-import type { TypedData } from "../../chain/wallet";
 import { requireNetwork, server } from "../../chain/networkState";
 import { chatName, chatNote, keepChatNote } from "../../account/chatAccount";
 import { currentChat, secrets } from "./session";
@@ -51,18 +52,18 @@ function keyOwner(account: Remembered): Owner {
   return { material, sign: async (data) => nobleSignatures.keyOf(await material()).sign(bindingDigest(data)) };
 }
 
-/**
- * A wallet does not reveal its private key, so the chat key is derived from a signature instead. This works because
- * signing the same data always produces the same signature (RFC 6979).
- */
-const walletOwner: Owner = { material: () => signByWallet(secretData(requireNetwork())), sign: signByWallet };
+/** A wallet does not reveal its private key, so the chat key is derived from a signature instead. */
+const walletOwner: Owner = {
+  material: async () => (await ownWallet()).material(secretData(requireNetwork())),
+  sign: async (data) => Signature.from(await (await ownWallet()).sign(data)).compactSerialized,
+};
 
-async function signByWallet(data: TypedData): Promise<string> {
+async function ownWallet(): Promise<OwnerSecret> {
   const [{ requireAccount }, { walletSecret }] = await Promise.all([
     import("../../account/connectedAccount"),
     import("../../account/ownerSecret"),
   ]);
-  return walletSecret(await requireAccount()).material(data);
+  return walletSecret(await requireAccount());
 }
 
 function connected(): Promise<Chat> {

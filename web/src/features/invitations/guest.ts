@@ -1,5 +1,5 @@
 import { enterAsGuest } from "../../../../sdk/site/guest";
-import { leaveBrowser, returning, type PlayerAccount } from "../../../../sdk/site/playerAccount";
+import { leaveBrowser, returning, type PlayerAccount, tablesOf } from "../../../../sdk/site/playerAccount";
 import { store } from "../../account/owner";
 import { guest, rememberGuest } from "../../account/remembered";
 import { requireStorage } from "../../account/requireStorage";
@@ -16,7 +16,7 @@ export async function startGuest(): Promise<void> {
   const known = guest.value === undefined ? undefined : await restore(guest.value);
   // The budget is negative during the key's last day.
   if (known !== undefined && known.budget >= 0n) return;
-  await endGuest();
+  if (!(await endGuest())) return;
   const { address } = await enterAsGuest(server, requireNetwork(), store);
   rememberGuest(address);
 }
@@ -24,14 +24,17 @@ export async function startGuest(): Promise<void> {
 /**
  * Revokes the guest's key on layer 2, and deletes it from this browser. If the revocation fails, the key is kept, because
  * nothing else can revoke it.
+ * @returns False if the guest has a seat at a table, and therefore stays.
  */
-export async function endGuest(): Promise<void> {
+export async function endGuest(): Promise<boolean> {
   const address = guest.value;
-  if (address === undefined) return;
+  if (address === undefined) return true;
   const player = await restore(address);
   if (player !== undefined) await leaveInvitations(player).catch(() => undefined);
+  if (player !== undefined && (await tablesOf(player)).length > 0) return false;
   await leaveBrowser(requireNetwork(), address, player, store);
   rememberGuest(undefined);
+  return true;
 }
 
 /** Frees the guest's seats in open invitations, so that the same person can accept them again with an account. */

@@ -35,12 +35,12 @@ export async function openInvitations(account: string): Promise<readonly Invitat
   return open;
 }
 
-const entryOf = ({ id }: Invitation, title: string, detail: string): InboxEntry => ({
-  key: id,
-  href: invitationPath(id),
-  title,
-  detail,
-});
+/** Names the game, the wager and the expiry, which tell one invitation from another. */
+async function entryOf(invitation: Invitation, title: string, advice: string): Promise<InboxEntry> {
+  const { describeInvitation } = await import("./describeInvitation");
+  const { id } = invitation;
+  return { key: id, href: invitationPath(id), title, detail: `${await describeInvitation(invitation)} ${advice}` };
+}
 
 /** Invitations whose players have all accepted are counted. Those with free seats are only listed. */
 export const INVITATIONS: InboxSource = {
@@ -55,10 +55,12 @@ export const INVITATIONS: InboxSource = {
       ),
     );
     const nextSeconds = Math.max(60, Math.min(...full.map(({ expires }) => expires)) - Date.now() / 1_000);
-    return { entries, ...(full.length > 0 && { nextSeconds }) };
+    return { entries: await Promise.all(entries), ...(full.length > 0 && { nextSeconds }) };
   },
   unsolicited: async (account) =>
-    (await openInvitations(account))
-      .filter(({ players }) => players === undefined)
-      .map((each) => entryOf(each, t("Pending invitation"), t("Waiting for players to accept."))),
+    Promise.all(
+      (await openInvitations(account))
+        .filter(({ players }) => players === undefined)
+        .map((each) => entryOf(each, t("Pending invitation"), t("Waiting for players to accept."))),
+    ),
 };

@@ -80,11 +80,7 @@ function Choice({
     <ActionForm look="primary" label={t("Send to {chain}", { chain })} action={action}>
       <SelectField label={t("Item")} value={chosen} options={items.map(({ id, symbol }) => [id, symbol])} />
       <AmountField label={t("Amount")} value={typed} unit={{ symbol: "", decimals: 0 }} held={item?.free} />
-      <AccountField
-        label={t("Recipient on {chain}", { chain })}
-        of={receiver}
-        placeholder={t("Leave empty to use your own address")}
-      />
+      <AccountField label={t("Recipient on {chain}", { chain })} of={receiver} />
       <Terms of={{ [t("Fee (excl. gas)")]: amountTextUp(fee, nativeTokenOf(route.from)) }} />
     </ActionForm>
   );

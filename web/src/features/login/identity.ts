@@ -1,4 +1,4 @@
-import { hashMessage, hexlify, toUtf8Bytes, Signature } from "ethers";
+import { hashMessage, Signature } from "ethers";
 import {
   IDENTITY_PATH,
   loginMessage,
@@ -13,7 +13,7 @@ import { ownWords } from "../../account/owner";
 import { remembered, type Remembered } from "../../account/remembered";
 import { reworded } from "../../ui/userFacingError";
 import type { ConnectedAccount } from "../../chain/transact";
-import { askWallet, prepareWallet } from "../../chain/wallet";
+import { prepareWallet, signText } from "../../chain/wallet";
 import { server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 import { l2Signer } from "../../chain/layer2";
@@ -56,7 +56,7 @@ export async function prove(
     return { proof: { ...fields, signature }, owner: keyOwner(address, async () => secret) };
   }
   await prepareWallet(user, site.home);
-  const signature = await askWallet(user.wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
+  const signature = await signText(user, text);
   return { proof: { ...fields, signature }, owner: { address, signer: () => l2Signer(user) } };
 }
 

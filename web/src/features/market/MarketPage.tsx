@@ -22,6 +22,9 @@ import { Inventory } from "./Inventory";
 import { Tile } from "./Tile";
 import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
 
+/** Polling interval for offers on layer 2, of which the indexer learns only once they are posted. */
+const OFFERS_MS = 15_000;
+
 /**
  * Marketplace page with items for sale and the user's inventory. It covers all listed games, or a single game if `id`
  * is that game's path.
@@ -79,8 +82,10 @@ function Market({ games }: { readonly games: readonly HostedGame[] }) {
 /** Shows buy buttons for an item's cheapest offer on layer 1 and on layer 2, with the cheaper of the two first. */
 function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) {
   const { id, name } = catalogueItem;
-  const { value, failure } = useCachedQuery(`offers ${id}`, () =>
-    offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
+  const { value, failure } = useCachedQuery(
+    `offers ${id}`,
+    () => offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
+    { topics: ["indexer"], everyMs: () => OFFERS_MS },
   );
   const own = useItems().value?.map(({ index }) => index);
   const orders = useApi<IndexedOrder[]>(`/items/${id}/orders`).value;

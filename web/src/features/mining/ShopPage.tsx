@@ -9,6 +9,7 @@ import { AccountName } from "../../account/AccountName";
 import { MINUTE_MS, useApi, useCachedQuery } from "../../chain/queries";
 import { DecimalField, SelectField } from "../../ui/fields";
 import { t } from "../../ui/language";
+import { Pager } from "../../ui/lists";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";
 import { QrCode } from "../../ui/QrCode";
 import { exactText, momentText } from "../../ui/text";
@@ -17,7 +18,7 @@ import { newBill, paidOf, parseBill, type Bill } from "./bill";
 import { readMinings } from "./mining";
 import { DamagedLink, PayTabs, useQueryText } from "./parts";
 
-const SAVED_BILLS = 10;
+const BILLS_PER_PAGE = 10;
 /**
  * Polling interval for an unpaid bill, as a fallback in case the indexer does not send a notification of the payment.
  */
@@ -27,7 +28,7 @@ export const ShopPage = () => <AccountFrame title={t("Payments")} back="/wallet"
 export const BillPage = () => <AccountFrame title={t("Your bill")} back="/pay" Content={Till} />;
 
 const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.network.id}:${address}`;
-/** Returns the URL query strings of the most recent bills created in this browser. */
+/** Returns the URL query strings of the bills that were created in this browser, newest first. */
 const savedBills = (user: ConnectedAccount): readonly string[] => user.store.getItem(keyOf(user))?.split(" ") ?? [];
 
 function Shop({ user }: AccountProps) {
@@ -40,10 +41,15 @@ function Shop({ user }: AccountProps) {
   const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
   const make = async (): Promise<void> => {
     const query = newBill(site, typed.value, token.value);
-    user.store.setItem(keyOf(user), [...new Set([query, ...saved])].slice(0, SAVED_BILLS).join(" "));
+    user.store.setItem(keyOf(user), [...new Set([query, ...savedBills(user)])].join(" "));
     route(`/pay/bill?${query}`);
   };
-  const rows = saved.map((query) => {
+  const first = useSignal(0);
+  const end = first.value + BILLS_PER_PAGE;
+  const turnPage = (): void => {
+    first.value = end < saved.length ? end : 0;
+  };
+  const rows = saved.slice(first.value, end).map((query) => {
     const bill = parseBill(site, address, query);
     return (
       bill && (
@@ -69,10 +75,16 @@ function Shop({ user }: AccountProps) {
       </ActionForm>
       <Age of={minings} source={site.home.name} />
       {rows.length > 0 && (
-        <Section title={t("Recent bills")}>
+        <Section title={t("Your bills")}>
           <ul class="rows">{rows}</ul>
+          {saved.length > BILLS_PER_PAGE && (
+            <button onClick={turnPage}>{end < saved.length ? t("Show older") : t("Show latest")}</button>
+          )}
         </Section>
       )}
+      <p class="muted">
+        {t("Bills are stored only in the browser that created them. Their payments are listed below on every device.")}
+      </p>
       <Received user={user} />
     </div>
   );
@@ -90,11 +102,7 @@ function Till({ user }: AccountProps) {
   // Bills are public, so a fraudulent payer could present an old, paid bill as a receipt.
   if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1))) {
     return (
-      <Failure
-        problem={t(
-          "This is not one of the recent bills created in this browser. A link from a payer is not proof of payment.",
-        )}
-      />
+      <Failure problem={t("This bill was not created in this browser. A link from a payer is not proof of payment.")} />
     );
   }
   return (
@@ -155,7 +163,9 @@ function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: 
  */
 function Received({ user: { site, address } }: AccountProps) {
   const minAmount = useSignal("0");
-  const result = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
+  const before = useSignal("");
+  const query = `payee=${address.toLowerCase()}&minAmount=${minAmount.value}${before.value}`;
+  const result = useApi<Page<IndexedPayment>>(`/payments?${query}`);
   const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);
   return (
     <Section title={t("Payments received")}>
@@ -175,6 +185,7 @@ function Received({ user: { site, address } }: AccountProps) {
           />
         ))}
       </ul>
+      <Pager before={before} next={result.value?.next} />
       <Age of={result} source={t("The indexer")} />
       <a href={`/explorer/addresses/${address}`}>{t("View full history")}</a>
     </Section>

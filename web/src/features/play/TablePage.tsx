@@ -9,7 +9,7 @@ import { PostedApi } from "../../../../sdk/site/postedApi";
 import { ServerError } from "../../../../sdk/site/server";
 import { apiOf } from "../../../../sdk/site/siteL2";
 import { knownPlayer, playOnHere } from "../../account/player";
-import { playerAddress } from "../../account/remembered";
+import { guest, ownAmong } from "../../account/remembered";
 import { readyNetwork, requireNetwork, server } from "../../chain/networkState";
 import { Lazy } from "../../ui/Lazy";
 import { NoSuchPage } from "../../ui/NoSuchPage";
@@ -143,8 +143,9 @@ async function sceneOf(name: string): Promise<Scene> {
 }
 
 async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedApi | undefined) {
-  const own = seatOf(session, playerAddress());
-  const playerAccount = own && (await knownPlayer({ account: own.account, reader }));
+  const owner = ownAmong(session.players.map((each) => each.owner));
+  const own = seatOf(session, owner);
+  const playerAccount = own && (await knownPlayer({ account: own.account, reader }, owner === guest.value));
   const kind =
     own === undefined || (playerAccount && playsAt(playerAccount, own)) ? ("live" as const) : ("locked" as const);
   return { kind, game, session, playerAccount };

@@ -8,6 +8,7 @@ import { useCachedQuery } from "../../chain/queries";
 import { Row, Section } from "../../ui/parts";
 import { isSameAddress, momentText } from "../../ui/text";
 import { t, withoutGaps } from "../../ui/language";
+import { unindexedEntries } from "./activityRows";
 
 const READ = 100;
 const SHOWN = 12;
@@ -50,7 +51,7 @@ const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): st
   chainId === 0 && sessionId ? `/explorer/sessions/${sessionId}` : `/explorer/transactions/${transaction}`;
 
 /** Lists the connected account's most recent transactions, each described by its most informative event. */
-export function Activity({ user: { site, address } }: AccountProps) {
+export function Activity({ user: { site, address, journal } }: AccountProps) {
   const { value } = useCachedQuery(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
     topics: [address],
   });
@@ -66,24 +67,43 @@ export function Activity({ user: { site, address } }: AccountProps) {
   // get them copied.
   const who = (party: string, contract?: string): string =>
     isSameAddress(party, address) ? t("you") : (contract ?? t("another account"));
+  const indexedRows = [...events.values()].map((event) => ({
+    time: event.time,
+    row: (
+      <Row
+        key={event.key}
+        title={
+          <a href={pageOf(event)}>{ownSentence(event, address) ?? withoutGaps(sentenceOf(event, who).join(""))}</a>
+        }
+        detail={momentText(event.time)}
+      >
+        <strong translate={false}>{!isOpening(event, address) && gainsOf(event, address)}</strong>
+      </Row>
+    ),
+  }));
+  const indexed = new Set(value?.rows.map(({ transaction }) => transaction));
+  const ownRows = unindexedEntries(value ? journal.entries() : [], indexed).map(({ id, label, at, state }) => {
+    const time = Math.floor(at / 1_000);
+    const row = (
+      <Row key={id} title={label} detail={momentText(time)}>
+        {state === "rolledBack" && <strong>{t("Rolled back")}</strong>}
+      </Row>
+    );
+    return { time, row };
+  });
+  const rows = [...ownRows, ...indexedRows].sort((a, b) => b.time - a.time).slice(0, SHOWN);
   return (
     <Section title={t("Activity")}>
-      {value?.isComplete && events.size === 0 && (
+      {value?.isComplete && rows.length === 0 && (
         <p class="muted">{t("No activity yet. Transactions appear here once they are finalized.")}</p>
       )}
-      <ul class="rows activity">
-        {[...events.values()].slice(0, SHOWN).map((event) => (
-          <Row
-            key={event.key}
-            title={
-              <a href={pageOf(event)}>{ownSentence(event, address) ?? withoutGaps(sentenceOf(event, who).join(""))}</a>
-            }
-            detail={momentText(event.time)}
-          >
-            <strong translate={false}>{!isOpening(event, address) && gainsOf(event, address)}</strong>
-          </Row>
-        ))}
-      </ul>
+      <ul class="rows activity">{rows.map(({ row }) => row)}</ul>
+      <p class="muted">
+        {t(
+          "A direct {coin} transfer on {chain} is in your balance at once, but is listed only in the browser that sent it.",
+          { coin: site.home.nativeSymbol, chain: site.home.name },
+        )}
+      </p>
       {value && <a href={`/explorer/addresses/${address}`}>{t("View full history")}</a>}
     </Section>
   );

@@ -30,12 +30,20 @@ function Add({ user }: AccountProps) {
     everyMs: () => ARRIVAL_MS,
   });
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
+  const hasOnlyPhrase = (remembered.value?.passkey ?? remembered.value?.wallet) === undefined;
   const requestTestFunds = async (): Promise<string> => {
     await (site.isLocal ? askFaucet(site, address) : requestFunds(site.server, address));
     return t("Test funds received");
   };
   return (
     <div class="column">
+      {hasOnlyPhrase && (
+        <p class="note">
+          {t(
+            "This browser may delete its copy of your recovery phrase, as Safari does after seven days without a visit. Only your written copy restores your funds.",
+          )}
+        </p>
+      )}
       {(held.value ?? 0n) > 0n && (
         <Section title={t("{amount} received on {chain}", { amount: amountText(held.value ?? 0n, token), chain })}>
           <DepositForm user={user} token={token} receiver={address} />

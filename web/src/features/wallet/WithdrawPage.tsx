@@ -1,7 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { remembered } from "../../account/remembered";
 import { payingTo } from "../../chain/receiver";
 import type { Token } from "../../chain/site";
 import { AccountField, useTypedAccount } from "../../account/AccountField";
@@ -36,7 +35,6 @@ export function WithdrawForm({ user, token }: AccountProps & { readonly token: T
   const what = amount === undefined ? token.symbol : amountText(amount, token);
   const label = t("Withdraw {what}", { what });
   const chain = site.home.name;
-  const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
     const wanted = readAmount(typed.value, token);
     const to = await receiver.resolve();
@@ -61,7 +59,7 @@ export function WithdrawForm({ user, token }: AccountProps & { readonly token: T
         <AccountField
           label={t("Recipient on {chain}", { chain })}
           of={receiver}
-          placeholder={hasWallet ? t("Leave empty to use your own address") : t("Exchange or wallet address")}
+          placeholder={t("Exchange or wallet address")}
         />
         <Terms
           of={{

@@ -45,7 +45,8 @@ function Names({ site }: { readonly site: Site }) {
     }, TYPING_MS);
     return () => clearTimeout(timer);
   }, [text]);
-  const domain = useCachedQuery("free names", () => FREE_NAMES.domainOf(site)).value;
+  const { value: domain, failure } = useCachedQuery("free names", () => FREE_NAMES.domainOf(site));
+  const isUnavailable = domain === undefined && failure !== undefined && failure !== "NOT_FOUND";
   const read = async (): Promise<string> => {
     if (address === undefined) return "";
     const name = await primaryOf(site, address);
@@ -66,6 +67,7 @@ function Names({ site }: { readonly site: Site }) {
           {free && t("Names ending in @{free} are free and need no gas.", { free })}
         </p>
       )}
+      {isUnavailable && <p role="status">{t("Free names are unavailable right now. Retrying automatically.")}</p>}
       {user && shown !== undefined && <Own key={address} user={user} shown={shown} />}
     </div>
   );

@@ -11,6 +11,9 @@ import type { Site } from "../../../chain/site";
 import type { NameResolver } from "../../../chain/webApps";
 import { cleanText } from "../../../../../protocol/input/text";
 
+/** Matches the characters that can be mistaken for a letter from a to z. */
+const LOOK_ALIKE = /[\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Armenian}\p{sc=Cherokee}\p{Cf}\u{1d400}-\u{1d7ff}]/u;
+
 const FAULTS = {
   length: t("Names must be 3 to 32 characters long."),
   hyphen: t("A hyphen must be between two letters or digits."),
@@ -26,7 +29,7 @@ function requireLabel(label: string): void {
   const code = `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
   throw new UserFacingError(
     "NOT_A_NAME",
-    fault.kind === "foreign"
+    fault.kind === "foreign" && LOOK_ALIKE.test(character)
       ? t(
           "“{character}” ({code}) is not a letter from a to z, even if it looks like one. Type the name instead of pasting it.",
           { character, code },

@@ -5,7 +5,7 @@ import type { NameRequest, SponsorNames } from "../../../../../protocol/api/site
 import { nameCommitment, nameConsent } from "../../../../../protocol/apps/people/nameClaims";
 import { labelsOf, nodeOf } from "../../../../../protocol/names";
 import { shownName } from "../../../../../protocol/api/shownName";
-import { ask } from "../../../../../sdk/site/server";
+import { ask, type ServerError } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
 import { UserFacingError, reworded, type Sentences } from "../../../ui/userFacingError";
 import type { FreeNames } from "../../../chain/webApps";
@@ -19,6 +19,8 @@ import { exactText } from "../../../ui/text";
 import { parseStored } from "../../../ui/storedJson";
 
 const POLL_MS = 1_000;
+const RETRY_MS = 3_000;
+const OUTAGES = ["SERVER_UNAVAILABLE", "UPSTREAM_UNAVAILABLE", "SPONSOR_UNAVAILABLE", "BUSY"];
 const MAX_POLLS = 120;
 /**
  * How long a signed consent for a free name stays valid. Also the minimum remaining lifetime that a purchase commitment
@@ -57,12 +59,12 @@ export const priceOf = (site: Site, label: string): Promise<bigint> =>
 /** Reads an account's primary name in ENS form. Returns an empty string if it has none. */
 export const primaryOf = (site: Site, account: string): Promise<string> => namesOn(site).read("primaryOf", [account]);
 
-async function until(isDone: () => Promise<boolean>): Promise<void> {
+async function until(isDone: () => Promise<boolean>, everyMs = POLL_MS): Promise<void> {
   for (let polls = 0; !(await isDone()); polls++) {
     if (polls === MAX_POLLS) {
       throw new UserFacingError("LATE", t("This is taking longer than usual. Check again in a few minutes."));
     }
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await new Promise((resolve) => setTimeout(resolve, everyMs));
   }
 }
 
@@ -122,14 +124,25 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
  * Claims a free name under the domain of the site's sponsor, which registers it for the user. The name becomes the
  * account's primary name.
  * @param name The name in ENS form.
+ * @param onWait Called if the sponsor is unavailable, in which case the request is repeated.
  */
-export async function takeFreeName(user: ConnectedAccount, name: string): Promise<void> {
+export async function takeFreeName(user: ConnectedAccount, name: string, onWait?: () => void): Promise<void> {
   const { site, address } = user;
   const deadline = Number((await timeOf(site.home)) + MARGIN_SECONDS);
   const typed = nameConsent(site.home.chainId, site.addressOf("Names"), nodeOf(name), deadline);
   const consent = await signTyped(user, site.home, typed);
   const nameRequest: NameRequest = { label: labelsOf(name)[0] as string, address, deadline, consent };
-  await ask(site.server, "/sponsor/names", nameRequest).catch(reworded(REJECTIONS));
+  const isAccepted = (): Promise<boolean> =>
+    ask(site.server, "/sponsor/names", nameRequest).then(
+      () => true,
+      (error: ServerError) => {
+        if (!OUTAGES.includes(error.code)) return reworded(REJECTIONS)(error);
+        onWait?.();
+        return false;
+      },
+    );
+  // An attempt whose response was lost may have registered the name.
+  await until(async () => (await holderOfName(site, name)) === address || isAccepted(), RETRY_MS);
   await until(async () => {
     const found = await holderOfName(site, name);
     if (found !== undefined && found !== address) throw new UserFacingError("NAME_TAKEN", TAKEN);
@@ -139,12 +152,13 @@ export async function takeFreeName(user: ConnectedAccount, name: string): Promis
 
 export const FREE_NAMES: FreeNames = {
   domainOf: async ({ server }) => (await ask<SponsorNames>(server, "/sponsor/names")).domain,
-  async available(site, typed, domain) {
+  nameOf(typed, domain) {
     const [label, ...rest] = labelsOf(parseName(typed));
     if (rest.length > 0) throw new UserFacingError("NOT_A_NAME", t("Use only a to z, digits and hyphens."));
-    const name = `${label}.${domain}.cos`;
+    return `${label}.${domain}.cos`;
+  },
+  async requireFree(site, name) {
     if ((await holderOfName(site, name)) !== undefined) throw new UserFacingError("NAME_TAKEN", TAKEN);
-    return name;
   },
   claim: takeFreeName,
 };

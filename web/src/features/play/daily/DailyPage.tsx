@@ -12,7 +12,7 @@ import { timeText } from "../../../ui/text";
 import { RulesList } from "../RulesList";
 import { useLeaderboard } from "../useLeaderboard";
 import { PlayRun } from "./PlayRun";
-import { UnsavedScore } from "./saveRun";
+import { UnsavedScore, ownRun } from "./saveRun";
 import { dateOf, scoreText } from "./texts";
 import { WatchRun } from "./WatchRun";
 
@@ -86,7 +86,7 @@ function Scores({ game, board }: GameProps & { readonly board: Leaderboard }) {
       detail={isUnlisted ? t("Saved, but not listed") : t("Rank {rank}", { rank })}
     >
       <strong>{scoreText(score)}</strong>
-      {day < today && (
+      {(day < today || (owner === own?.owner && ownRun(game.id, board))) && (
         <a class="button" href={`${pathOf(day)}&player=${owner}`}>
           {t("Watch")}
         </a>

@@ -12,6 +12,7 @@ import { server } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
 import { Notice } from "../table/Notice";
 import { Stage } from "../table/Stage";
+import { UnfinishedGame } from "../unfinishedGame";
 import { RunResult } from "./RunResult";
 import { retryUnsavedRun, useSaving } from "./saveRun";
 import { dateOf } from "./texts";
@@ -27,6 +28,7 @@ interface Started {
   readonly run: Run;
   readonly day: number;
   readonly seed: string;
+  readonly saved: UnfinishedGame;
   /** The last note that the board attached to a move. */
   readonly note?: string | undefined;
 }
@@ -58,7 +60,11 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
     // The seed is read for each attempt, because the day may have changed since the page was opened.
     Promise.all([ask<Leaderboard>(server, `${DAILY_PATH}/${newest.id}`), createRulesEvm()])
       .then(([{ day, seed = "" }, evm]) => {
-        started.value = { game: newest, day, seed, run: new Run(evm, { ...newest, seed }) };
+        const run = new Run(evm, { ...newest, seed });
+        const saved = new UnfinishedGame(sessionStorage, `${newest.id} ${seed}`);
+        const { moves } = saved.read();
+        for (const { move } of moves) run.play(hexToBytes(move));
+        started.value = { game: newest, day, seed, run, saved, note: moves.at(-1)?.note };
         for (const id of newest.versions ?? [newest.id]) retryUnsavedRun(id, seed);
       })
       .catch(fail);
@@ -68,12 +74,19 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
     if (!current || problem.peek() || (nonce ?? current.run.moves.length) !== current.run.moves.length) return "BUSY";
     try {
       if (!current.run.play(hexToBytes(move))) return "ILLEGAL";
-      started.value = { ...current, note: note ?? current.note };
+      const kept = note ?? current.note;
+      const moves = [...current.saved.read().moves, { seat: 0, move, note: kept }];
+      current.saved.write({ moves: current.run.score === undefined ? moves : [] });
+      started.value = { ...current, note: kept };
       return;
     } catch (error) {
       fail(error);
       return "ILLEGAL";
     }
+  };
+  const restart = (): void => {
+    started.peek()?.saved.clear();
+    again();
   };
   // An attempt stays on its own version of the game.
   const { game = newest, run, day = 0, seed = "", note } = started.value ?? {};
@@ -92,7 +105,7 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
       badge={run ? dateOf(day) : t("Loading…")}
       position={run && positionOf(run, note)}
       status={t("Daily challenge")}
-      actions={<button onClick={again}>{t("Restart")}</button>}
+      actions={<button onClick={restart}>{t("Restart")}</button>}
       result={
         run?.score !== undefined && <RunResult game={game} day={day} saving={saving} again={again} score={run.score} />
       }

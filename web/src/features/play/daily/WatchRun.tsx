@@ -18,6 +18,7 @@ import { Pending } from "../../../ui/parts";
 import { Glyph } from "../board/Glyph";
 import { ReplayControls, positionsAt } from "../replay/ReplayControls";
 import { Stage } from "../table/Stage";
+import { ownRun } from "./saveRun";
 import { dateOf, scoreText } from "./texts";
 
 interface WatchProps {
@@ -28,15 +29,21 @@ interface WatchProps {
 
 /**
  * Fetches a run and replays it in this browser. It is valid if it is signed for this game, day and player, and if the
- * leaderboard's seed leads to the leaderboard's score.
+ * leaderboard's seed leads to the leaderboard's score. Today, only the player's own run is available, from this browser.
  */
 async function verify({ game, day, owner }: WatchProps) {
-  const [{ log, signature, signer }, { seed = "", own }, evm, { nobleSignatures }] = await Promise.all([
-    ask<PublishedRun>(server, `${DAILY_PATH}/${game.id}/${day}/${owner}`),
+  const [board, evm, { nobleSignatures }] = await Promise.all([
     ask<Leaderboard>(server, `${DAILY_PATH}/${game.id}?day=${day}&player=${owner}`),
     createRulesEvm(),
     import("../../../../../sdk/keys/nobleSignatures"),
   ]);
+  const { seed = "", own } = board;
+  const local = day === board.today ? ownRun(game.id, board) : undefined;
+  if (local !== undefined) {
+    const { score, states } = Run.replay(evm, { ...game, seed }, local.log);
+    return { score, states, isValid: score === own?.score };
+  }
+  const { log, signature, signer } = await ask<PublishedRun>(server, `${DAILY_PATH}/${game.id}/${day}/${owner}`);
   try {
     const { score, states } = Run.replay(evm, { ...game, seed }, log);
     const key = nobleSignatures.recover(hashMessage(runMessage(game.id, { day, seed, owner, log })), signature);

@@ -6,6 +6,7 @@ import { remembered } from "../../../account/remembered";
 import { server } from "../../../chain/networkState";
 import { Failure, useAction, type ActionState } from "../../../chain/useAction";
 import { t } from "../../../ui/language";
+import { isSameAddress } from "../../../ui/text";
 import { reworded } from "../../../ui/userFacingError";
 import { scoreText } from "./texts";
 import { UnsavedRuns, isFinalRejection, type FinishedRun } from "./unsavedRuns";
@@ -16,6 +17,12 @@ const rethrow = reworded({
 });
 
 const unsavedRuns = (): UnsavedRuns => new UnsavedRuns(localStorage, remembered.value?.address);
+
+/** Returns the signed-in player's listed run of a leaderboard's day, if it was played in this browser. */
+export function ownRun(gameId: number, { seed = "", own }: Leaderboard): FinishedRun | undefined {
+  const run = unsavedRuns().saved({ gameId, seed });
+  return isSameAddress(remembered.value?.address, own?.owner ?? "") && run?.score === own?.score ? run : undefined;
+}
 
 /**
  * Signs and submits a run. Unless `mayPrompt` is true, it does nothing if this browser has no session key, because

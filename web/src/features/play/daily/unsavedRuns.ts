@@ -3,6 +3,7 @@ import type { TextStore } from "../../../chain/journal";
 import { parseStored } from "../../../ui/storedJson";
 
 const KEY = "unsavedRuns";
+const SAVED_KEY = "savedRuns";
 const FINAL_CODES = ["WRONG_DAY", "ILLEGAL_MOVE", "RUN_TOO_LONG", "RUN_UNFINISHED", "RULES_FAILED"];
 
 export interface FinishedRun extends Pick<PublishedRun, "day" | "seed" | "log" | "score"> {
@@ -53,7 +54,9 @@ export class UnsavedRuns {
     const forget = () => this.write(this.read().filter((other) => !this.isOwn(other, run) || other.score > run.score));
     try {
       const result = await send();
-      if (result !== undefined) forget();
+      if (result === undefined) return undefined;
+      forget();
+      this.keepSaved(run);
       return result;
     } catch (error) {
       if (isFinalRejection(error)) forget();
@@ -61,17 +64,28 @@ export class UnsavedRuns {
     }
   }
 
+  /** Returns the best run that the site has accepted from this browser. The site publishes it only when the day ends. */
+  saved(challenge: Challenge): FinishedRun | undefined {
+    return this.read(SAVED_KEY).find((run) => this.isOwn(run, challenge));
+  }
+
+  private keepSaved(run: FinishedRun): void {
+    if ((this.saved(run)?.score ?? -Infinity) >= run.score) return;
+    const others = this.read(SAVED_KEY).filter((other) => other.day >= run.day && !this.isOwn(other, run));
+    this.write([...others, { ...run, player: this.player }], SAVED_KEY);
+  }
+
   private isOwn(run: StoredRun, { gameId, seed }: Challenge): boolean {
     return run.gameId === gameId && run.seed === seed && (run.player === undefined || run.player === this.player);
   }
 
-  private read(): readonly StoredRun[] {
-    return parseStored(this.storage.getItem(KEY) ?? "[]");
+  private read(key = KEY): readonly StoredRun[] {
+    return parseStored(this.storage.getItem(key) ?? "[]");
   }
 
-  private write(runs: readonly StoredRun[]): void {
+  private write(runs: readonly StoredRun[], key = KEY): void {
     try {
-      this.storage.setItem(KEY, JSON.stringify(runs));
+      this.storage.setItem(key, JSON.stringify(runs));
     } catch {
       // If the storage is full, the run can still be submitted from the open page.
     }

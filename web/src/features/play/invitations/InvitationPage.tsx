@@ -136,7 +136,17 @@ function Status({ invitation, check, game, me }: InvitationProps & { readonly me
     return <Closed text={t("This game has started.")} game={game} table={table} />;
   }
   if (state === "cancelled") return <Closed text={t("This invitation was cancelled.")} game={game} />;
-  if (players && me && !isPlayer) return <Closed text={t("Someone else has accepted this invitation.")} game={game} />;
+  const guestHint =
+    settings.stake === "0" &&
+    t("If you accepted as a guest, open this link in the same browser or app, or ask for a new invitation.");
+  if (players && me && !isPlayer) {
+    return (
+      <>
+        <Closed text={t("Someone else has accepted this invitation.")} game={game} />
+        {guestHint && <p>{guestHint}</p>}
+      </>
+    );
+  }
   if (offered?.includes(JSON.stringify(settingsOf(settings))) === false) {
     return <Closed text={t("This invitation is for a table that this site does not support.")} game={game} />;
   }
@@ -151,7 +161,11 @@ function Status({ invitation, check, game, me }: InvitationProps & { readonly me
   if (!isPlayer) {
     return offered === undefined ? null : (
       <>
-        {players && <p>{t("All seats are taken. If one of them is yours, sign in to play.")}</p>}
+        {players && (
+          <p>
+            {t("All seats are taken. If one of them is yours, sign in to play.")} {guestHint}
+          </p>
+        )}
         <JoinForm invitation={invitation} join={join} />
         {equip}
         {addFunds}

@@ -2,7 +2,7 @@ import { useMemo, useRef } from "preact/hooks";
 import { tableName } from "../../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import { seatOf } from "../../../../../sdk/site/playerAccount";
-import { playerAddress } from "../../../account/remembered";
+import { ownAmong } from "../../../account/remembered";
 import { t } from "../../../ui/language";
 import { timeText } from "../../../ui/text";
 import { ChatButton } from "../../friends/ChatButton";
@@ -37,7 +37,7 @@ export function MatchTable({ game, session: first, playerAccount }: LiveTablePro
   const board = useMemo(() => boardOf(first, game), []);
   const { table, view, problem: tableProblem } = useTable(game, first, playerAccount);
   const { session = first, position, phase, isSending = false } = view ?? {};
-  const seat = view?.seat ?? seatOf(session, playerAddress())?.player;
+  const seat = view?.seat ?? seatOf(session, ownAmong(session.players.map(({ owner }) => owner)))?.player;
   const { match, state, problem, postError } = useOnlineMatch({ game, token, session, seat, table });
   const result = position?.shares && resultOf(session, position.shares, position.state);
   const hasWager = session.stake > 0n;

@@ -1,11 +1,13 @@
+import { ask } from "../../../../../sdk/site/server";
+import { ownGuests, playerAddress } from "../../../account/remembered";
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../../protocol/api/indexerApi";
 import { Inventory } from "../../market/Inventory";
 import { playerName } from "../../../account/knownNames";
 import { Lazy } from "../../../ui/Lazy";
 import { NoSuchPage } from "../../../ui/NoSuchPage";
-import { money } from "../../../chain/networkState";
-import { useApi } from "../../../chain/queries";
+import { money, server } from "../../../chain/networkState";
+import { useApi, useCachedQuery } from "../../../chain/queries";
 import { Identity } from "../../../ui/Identity";
 import { t } from "../../../ui/language";
 import { Age, Row, Section, Title } from "../../../ui/parts";
@@ -22,9 +24,19 @@ const friendButtons = async () => (await import("../../friends/FriendButtons")).
 export const PlayerPage = ({ id }: { readonly id: string }) =>
   /^0x[0-9a-f]{40}$/i.test(id) ? <Profile owner={id.toLowerCase()} /> : <NoSuchPage />;
 
+async function resultsOf(owners: readonly string[]): Promise<readonly GameResult[]> {
+  const pages = await Promise.all(
+    owners.map((owner) => ask<Page<GameResult>>(server, `/api/players/${owner}/results`)),
+  );
+  return pages.flatMap(({ rows }) => rows);
+}
+
 function Profile({ owner }: { readonly owner: string }) {
   const player = useApi<Player>(`/players/${owner}`);
-  const results = useApi<Page<GameResult>>(`/players/${owner}/results`).value?.rows;
+  const guests = owner === playerAddress() ? ownGuests().filter((each) => each !== owner) : [];
+  const own = useApi<Page<GameResult>>(`/players/${owner}/results`).value?.rows;
+  const asGuest = useCachedQuery(`guest results ${guests}`, () => resultsOf(guests), { topics: guests }).value ?? [];
+  const results = own && [...own, ...asGuest].sort((a, b) => b.time - a.time);
   const games = useGames().value;
   const gameName = (gameId: number): string => {
     const game = games?.find(({ id, versions }) => id === gameId || versions?.includes(gameId));
@@ -64,11 +76,11 @@ function Profile({ owner }: { readonly owner: string }) {
       <Section title={t("Games")}>
         <ul class="rows">
           {results?.map(({ table, gameId, seats, shares, paid, stake, asset, time }) => {
-            const seat = seats.indexOf(owner);
+            const seat = seats.findIndex((each) => each === owner || guests.includes(each));
             const gain = asset === 0 ? BigInt(paid[seat] ?? 0) - BigInt(stake) : 0n;
             const place = { won: t("Victory"), drawn: t("Draw"), lost: t("Defeat") }[placeOf(shares, seat)];
             const others = seats
-              .filter((each) => each !== owner)
+              .filter((each) => each !== seats[seat])
               .map(nameOf)
               .join(", ");
             return (

@@ -1,8 +1,9 @@
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
-import type { Position } from "../../../../../sdk/board/host";
+import type { BoardError } from "../../../../../protocol/game/tableProtocol";
+import type { Move, Position } from "../../../../../sdk/board/host";
 import { LocalTable } from "../../../../../sdk/board/localTable";
 import { botMove } from "../../../../../sdk/bots/botMove";
 import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
@@ -16,6 +17,7 @@ import { BoardFrame } from "../board/BoardFrame";
 import { hasLevels } from "../progress/botRecords";
 import { BotRecordRow } from "../progress/BotRecordViews";
 import { useBotRecording } from "../progress/useBotRecording";
+import { UnfinishedGame } from "../unfinishedGame";
 import { NextStep } from "./NextStep";
 
 /** How long a bot waits before a choice, so that the player can follow the game. */
@@ -34,17 +36,24 @@ interface PracticeProps {
  * bytecode. A sample game has bots of three levels, and any other game uses the bot that is built into its board.
  */
 export function Practice({ game, back, level }: PracticeProps) {
-  const first = hasLevels(game) ? (BOT_LEVELS.find((each) => each === level) ?? "easy") : undefined;
+  const saved = useMemo(() => new UnfinishedGame(sessionStorage, `${game.manifest.board.cid} ${location.href}`), []);
+  useEffect(() => () => saved.clear(), []);
+  const wanted = saved.read().level ?? level;
+  const first = hasLevels(game) ? (BOT_LEVELS.find((each) => each === wanted) ?? "easy") : undefined;
   const round = useSignal({ count: 0, level: first });
   const again = (next: BotLevel | undefined): void => {
+    saved.write({ level: next, moves: [] });
     round.value = { count: round.value.count + 1, level: next };
   };
-  return <Round key={round.value.count} game={game} back={back} again={again} level={round.value.level} />;
+  return (
+    <Round key={round.value.count} game={game} back={back} saved={saved} again={again} level={round.value.level} />
+  );
 }
 
 interface RoundProps extends Pick<PracticeProps, "game" | "back"> {
   /** The bots' level, or undefined if hidden copies of the board play their seats. */
   readonly level: BotLevel | undefined;
+  readonly saved: UnfinishedGame;
   again(level: BotLevel | undefined): void;
 }
 
@@ -56,8 +65,8 @@ interface LocalGame {
   readonly hasFailed?: boolean;
 }
 
-/** Runs one game on a local table. If `level` is given, it also plays every seat but the first. */
-function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, level: BotLevel | undefined): LocalGame {
+/** Runs one game on a local table, from its saved moves on. If `level` is given, it also plays every seat but the first. */
+function useLocalGame({ game: { code, callGas, path }, level, saved }: RoundProps, seats: number) {
   const game = useSignal<LocalGame>({});
   const update = (changes: LocalGame): void => {
     game.value = { ...game.peek(), ...changes };
@@ -67,31 +76,46 @@ function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, lev
     const start = async (): Promise<void> => {
       const rules = await rulesOfCode(code, callGas);
       const items = Array<bigint>(seats).fill(0n);
-      const table = await LocalTable.start(rules, items, (positions, turn) => update({ positions, turn }));
-      return table === undefined ? fail() : update({ rules, table });
+      let shown: LocalGame = {};
+      const table = await LocalTable.start(rules, items, (positions, turn) => {
+        shown = { positions, turn };
+        // The board sees none of the states before the last saved move.
+        if (game.peek().table !== undefined) update(shown);
+      });
+      if (table === undefined) return fail();
+      for (const { seat, ...move } of saved.read().moves) await table.play(seat, move);
+      update({ ...shown, rules, table });
     };
     start().catch(fail);
   }, []);
   const { rules, table, positions } = game.value;
+  const playAs = async (seat: number, move: Move): Promise<BoardError | undefined> => {
+    const error = await table?.play(seat, move);
+    if (table === undefined || error !== undefined) return error;
+    const isOver = Boolean(table.history.at(-1)?.shares);
+    saved.write({ level, moves: isOver ? [] : [...saved.read().moves, { seat, move: move.move, note: move.note }] });
+    return undefined;
+  };
   useEffect(() => {
     if (level === undefined || rules === undefined || table === undefined) return undefined;
     let isCurrent = true;
     const play = async (position: Position, at: number): Promise<void> => {
       const move = await botMove(position, { path, rules, level });
       if (move?.isChoice) await new Promise((resolve) => setTimeout(resolve, THINKING_MS));
-      if (move !== undefined && isCurrent) await table.play(at + 1, move);
+      if (move !== undefined && isCurrent) await playAs(at + 1, move);
     };
     Promise.all(positions?.slice(1).map(play) ?? []).catch(fail);
     return () => {
       isCurrent = false;
     };
   }, [table, positions]);
-  return game.value;
+  return { ...game.value, playAs };
 }
 
-function Round({ game, back, level, again }: RoundProps) {
+function Round(props: RoundProps) {
+  const { game, back, level, again } = props;
   const seats = Math.min(...game.manifest.tables.map((each) => each.seats));
-  const { table, positions = [], turn = 0n, hasFailed } = useLocalGame(game, seats, level);
+  const { table, positions = [], turn = 0n, hasFailed, playAs } = useLocalGame(props, seats);
   const shares = positions[0]?.shares;
   const isTheirs = turn > 0n && turn < seats;
   const hasWon = shares ? placeOf(shares, 0) === "won" : false;
@@ -114,7 +138,7 @@ function Round({ game, back, level, again }: RoundProps) {
       record={table}
       due={shares ? [] : [isTheirs ? Number(turn) : 0]}
       position={positions[0]}
-      play={async (move) => table?.play(0, move)}
+      play={(move) => playAs(0, move)}
       status={isTheirs ? t("The bot is thinking") : t("Your move")}
       result={
         <ResultCard rematch={rematch}>
@@ -131,7 +155,7 @@ function Round({ game, back, level, again }: RoundProps) {
             key={at}
             board={game.manifest.board.cid}
             position={positions[at + 1]}
-            play={async (move) => table?.play(at + 1, move)}
+            play={(move) => playAs(at + 1, move)}
             isBot
           />
         ))}

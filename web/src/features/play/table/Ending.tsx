@@ -1,7 +1,8 @@
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
-import type { GameResult } from "../../../../../protocol/api/indexerApi";
+import type { GameResult, IndexedEvent, Page } from "../../../../../protocol/api/indexerApi";
 import { rematchOf, type WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { ask } from "../../../../../sdk/site/server";
+import { playerName } from "../../../account/knownNames";
 import { playerAddress } from "../../../account/remembered";
 import { money, server } from "../../../chain/networkState";
 import { useCachedQuery } from "../../../chain/queries";
@@ -15,9 +16,13 @@ import { backPath } from "../tablePaths";
 import { Change } from "./Change";
 import { Progress } from "./Progress";
 import { ResultCard } from "./ResultCard";
+import { causeIn, type EndingCause } from "./endingCause";
+import { placeOf } from "./place";
 
-/** How often to poll for the other players' rematch requests, and how long to keep polling. */
-const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
+/** How often and how long to poll for the other players' rematch requests, and when one's own counts as unanswered. */
+const REMATCH_MS = { every: 6_000, max: 180_000, unanswered: 20_000 } as const;
+/** A session's last move or timeout is among this many of its newest events. */
+const LAST_EVENTS = 4;
 
 interface EndingProps {
   readonly game: GameWithRules;
@@ -28,6 +33,8 @@ interface EndingProps {
   readonly isProvisional?: boolean;
   /** True if the game ended while this page was open. */
   readonly isFresh?: boolean;
+  /** How the game ended, if the page saw it. */
+  readonly cause?: EndingCause | undefined;
   /** A reason to doubt the result. */
   readonly warning?: string | undefined;
 }
@@ -51,6 +58,7 @@ export function Ending(props: EndingProps) {
   );
   return (
     <ResultCard rematch={rematch} shareUrl={`/table/${result.table}`}>
+      {!game.manifest.live && <Cause {...props} />}
       <Failure problem={warning} />
       <Either isFirst={isPending} texts={[referee + pending, referee + t("This result is on-chain.")]} />
       {result.stake !== "0" && <Payout {...props} />}
@@ -95,7 +103,7 @@ function Rematch({ game, result: { table, seats, stake, moveSeconds }, isPaid, i
   const settings = offered?.find((each) => each.stake === stake && each.moveSeconds === moveSeconds);
   const read = () => ask<WaitingPlayers[]>(server, `/lobby?room=${table}`);
   const isAsked = useCachedQuery(`rematch ${table}`, read, {
-    everyMs: () => (isFresh && !isLate ? REMATCH_MS.every : undefined),
+    everyMs: () => (isLate ? undefined : REMATCH_MS.every),
   }).value?.length;
   const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
   const isInTournament = isFresh && stake === "0" && joinedGame.value === game.id && tournamentOf(game.id)?.isRunning;
@@ -113,7 +121,26 @@ function Rematch({ game, result: { table, seats, stake, moveSeconds }, isPaid, i
           {t("Stop waiting")}
         </button>
       )}
+      {seeking.stage === "waiting" && !isInTournament && <Unanswered />}
       <Failure problem={seeking.problem} />
     </>
   );
+}
+
+/** Tells the sender of a rematch that the others may not see it, because only the page of the result shows it. */
+const Unanswered = () =>
+  useArmed(REMATCH_MS.unanswered) ? (
+    <small role="status">{t("No answer yet. The other players may have left.")}</small>
+  ) : null;
+
+/** Says that a game ended by a resignation or a missed deadline. */
+function Cause({ result: { sessionId, seats, shares }, seat, cause }: EndingProps) {
+  const read = () => ask<Page<IndexedEvent>>(server, `/api/events?subject=session:${sessionId}&limit=${LAST_EVENTS}`);
+  const events = useCachedQuery(`last events ${sessionId}`, read, { topics: [sessionId] }).value?.rows ?? [];
+  const isComplete = events.some(({ args }) => args.finished !== undefined);
+  const found = cause ?? (isComplete ? causeIn(events) : undefined);
+  if (found === "timeout") return <p>{t("A player ran out of time.")}</p>;
+  if (found === undefined || placeOf(shares, found.resigned) !== "lost") return null;
+  const name = playerName(seats[found.resigned] ?? "");
+  return <p>{found.resigned === seat ? t("You have resigned.") : t("{name} resigned.", { name })}</p>;
 }

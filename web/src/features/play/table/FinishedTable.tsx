@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
-import { playerAddress } from "../../../account/remembered";
+import { ownAmong } from "../../../account/remembered";
 import { useApi } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Skeleton } from "../../../ui/parts";
@@ -48,7 +48,7 @@ function Result({ result }: { readonly result: GameResult }) {
   const { gameId, seats, state, shares, sessionId } = result;
   const { value: game, failure } = useGame(gameId);
   if (game === undefined) return failure ? <a href={`/explorer/sessions/${sessionId}`}>{t("Replay")}</a> : <Skeleton />;
-  const own = seats.indexOf(playerAddress() ?? "");
+  const own = seats.indexOf(ownAmong(seats) ?? "");
   const seat = own < 0 ? undefined : own;
   const position = { seat: seat ?? null, seats: seats.length, state, note: null, shares, canPlay: false };
   return (

@@ -30,6 +30,7 @@ import { Notice } from "./Notice";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
 import { useCounting } from "./useCounting";
+import { useEndingCause } from "./useEndingCause";
 import { useResignation } from "./useResignation";
 import { useTable } from "./useTable";
 import { useWait } from "./useWait";
@@ -83,6 +84,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
     wait.moved();
     return table.play(move);
   };
+  const cause = useEndingCause(game, session, position?.shares ? position.state : undefined);
   hasRun.current ||= phase === "playing";
   useEffect(() => {
     if (playerAccount === undefined) return;
@@ -148,6 +150,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
             isPaid={view?.isPaid === true}
             isProvisional={view?.isProvisional !== false}
             isFresh={hasRun.current}
+            cause={cause}
             warning={resignation.note ?? uncounted}
           />
         )

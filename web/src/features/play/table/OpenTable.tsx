@@ -3,7 +3,7 @@ import { tableName } from "../../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import { seatOf } from "../../../../../sdk/site/playerAccount";
 import { apiOf } from "../../../../../sdk/site/siteL2";
-import { playerAddress } from "../../../account/remembered";
+import { playerAddress, ownAmong } from "../../../account/remembered";
 import { server } from "../../../chain/networkState";
 import { MINUTE_MS, useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
@@ -44,7 +44,7 @@ export function HiddenTable({ opening, known }: { readonly opening: string; read
 
 function Turn({ game, session }: { readonly game: GameWithRules; readonly session: L2Session }) {
   const { view } = useTable(game, session, undefined);
-  const seat = seatOf(session, playerAddress())?.player ?? -1;
+  const seat = seatOf(session, ownAmong(session.players.map(({ owner }) => owner)))?.player ?? -1;
   const { name } = localize(game.manifest);
   const isDue = view?.phase === "playing" && view.due.includes(seat);
   useTurnAlert(isDue, name);

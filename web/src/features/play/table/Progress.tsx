@@ -4,6 +4,7 @@ import { firstIdOf, type GameWithRules } from "../../../../../protocol/api/hoste
 import { MAX_STANDINGS, type GameResult } from "../../../../../protocol/api/indexerApi";
 import { whyUncounted } from "../../../../../protocol/progress/countedGames";
 import { isQuestWin } from "../../../../../protocol/progress/questProgress";
+import { DAILY_GAMES } from "../../../../../protocol/progress/standings";
 import { ask } from "../../../../../sdk/site/server";
 import { readyNetwork, server } from "../../../chain/networkState";
 import { SOON_MS, useCachedQuery } from "../../../chain/queries";
@@ -39,7 +40,12 @@ export function Progress(props: ProgressProps) {
   const reason = whyUncounted(readyNetwork(), props.result.seats, hasGuest(props.result));
   if (reason === "bot") return <BotProgress {...props} />;
   if (reason === "guest") return <GuestProgress {...props} />;
-  if (reason !== undefined) return <p class="muted">{t("This game does not count toward ratings or quests.")}</p>;
+  if (reason !== undefined)
+    return (
+      <p class="muted">
+        {t("This game does not count toward ratings or quests, because one player had several seats.")}
+      </p>
+    );
   return <CountedProgress {...props} />;
 }
 
@@ -121,7 +127,11 @@ function RatingChange({ game, result, seat, isPending }: ProgressProps) {
     <div class="result-row rating-row">
       <div>
         <strong>{rating?.isProvisional ? t("Provisional rating") : t("Rating")}</strong>
-        <small>{changes && !rating ? t("This game was not rated") : state}</small>
+        <small>
+          {changes && !rating
+            ? t("Not rated: only {count} games a day with the same opponent count", { count: DAILY_GAMES })
+            : state}
+        </small>
       </div>
       {rating && (
         <span>

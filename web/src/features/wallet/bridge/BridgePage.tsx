@@ -154,11 +154,7 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
     <>
       <ActionForm look="primary" clears={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
         <AmountField label={t("Amount")} value={typed} unit={from} {...spendable} />
-        <AccountField
-          label={t("Recipient on {chain}", { chain })}
-          of={receiver}
-          placeholder={t("Leave empty to use your own address")}
-        />
+        <AccountField label={t("Recipient on {chain}", { chain })} of={receiver} />
         <Terms
           of={{
             [t("Amount received")]: valid ? amountText(valid.amount, to) : "–",

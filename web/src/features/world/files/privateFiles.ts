@@ -30,14 +30,7 @@ export async function encrypted(user: ConnectedAccount, file: File): Promise<Fil
   if (file.size + MAX_ADDED_BYTES > MAX_FILE_BYTES) {
     throw new UserFacingError("BAD_FILE", t("A private file must be slightly smaller than 64 MiB."));
   }
-  const secret = currentSecret(user);
-  const material = await secret.material(secretData(user));
-  if (material !== (await secret.material(secretData(user)))) {
-    throw new UserFacingError(
-      "NO_KEY",
-      t("This wallet produces a different signature each time, so it could not decrypt the file later."),
-    );
-  }
+  const material = await currentSecret(user).material(secretData(user));
   const bytes = await encryptFile(material, { name: file.name, content: new Uint8Array(await file.arrayBuffer()) });
   return new File([bytes as Uint8Array<ArrayBuffer>], "");
 }
