@@ -6,6 +6,12 @@ const SAMPLES = 40;
 const IN_TIME_SHARE = 0.9;
 /** The margin that is added to the estimate, in ticks. */
 const MARGIN_TICKS = 0.25;
+/** The number of newest samples that show the present delay. */
+const NEWEST_SAMPLES = 3;
+/** How far samples must have exceeded the present delay to count as a fault, in ticks. */
+const FAULT_TICKS = 1.5;
+/** The longest delay that a resent packet explains, in ticks. Anything longer is a stall. */
+const RESEND_TICKS = 9;
 
 /**
  * Estimates the first tick for which an input that is sent now will reach the referee in time. It needs no synchronized
@@ -28,10 +34,13 @@ export class InputClock {
     const arrived = this.inFlight.filter((input) => input.stamp <= stamp);
     if (arrived.length === 0) return;
     this.inFlight = this.inFlight.slice(arrived.length);
-    for (const { sentAt } of arrived) this.samples.push(tick - 1 - sentAt / TICK_MS);
+    // Inputs that a stall has held up arrive together, and count as one sample.
+    const spanMs = (arrived.at(-1)?.sentAt ?? 0) - (arrived[0]?.sentAt ?? 0);
+    const counted = spanMs > RESEND_TICKS * TICK_MS ? arrived.slice(-1) : arrived;
+    for (const { sentAt } of counted) this.samples.push(tick - 1 - sentAt / TICK_MS);
     this.samples.splice(0, this.samples.length - SAMPLES);
 
-    const sorted = [...this.samples].sort((a, b) => a - b);
+    const sorted = withoutPastFaults(this.samples).sort((a, b) => a - b);
     const usual = sorted[Math.floor(IN_TIME_SHARE * sorted.length)] ?? 0;
     // A sample is up to one tick too low, depending on where in a tick the input arrived. More samples correct that.
     this.offset = usual + MARGIN_TICKS + 1 / sorted.length;
@@ -41,4 +50,30 @@ export class InputClock {
   tickAt(now: number): number | undefined {
     return this.offset === undefined ? undefined : Math.ceil(now / TICK_MS + this.offset);
   }
+}
+
+/**
+ * Leaves out the faults that are over and say nothing about the next input: every stall, and a shorter fault if it is
+ * the only one. Short faults that recur are the packet loss of a link, so the estimate must allow for them.
+ */
+function withoutPastFaults(samples: readonly number[]): number[] {
+  const present = Math.max(...samples.slice(-NEWEST_SAMPLES));
+  const excessOf = (run: readonly number[]): number => Math.max(...run) - present;
+  const runs = splitAt(present, samples);
+  const withoutStalls = runs.filter((run) => excessOf(run) <= RESEND_TICKS);
+  const faults = withoutStalls.filter((run) => excessOf(run) > FAULT_TICKS);
+  return withoutStalls.filter((run) => faults.length > 1 || run !== faults[0]).flat();
+}
+
+/** Splits samples into runs that are either all above a level, or all at or below it. */
+function splitAt(level: number, samples: readonly number[]): number[][] {
+  const runs: number[][] = [];
+  let wasAbove: boolean | undefined;
+  for (const sample of samples) {
+    const isAbove = sample > level;
+    if (isAbove !== wasAbove) runs.push([]);
+    runs.at(-1)?.push(sample);
+    wasAbove = isAbove;
+  }
+  return runs;
 }

@@ -63,7 +63,7 @@ describe("Predictor", () => {
     });
   }
 
-  for (const [name, connection] of Object.entries({ NEARBY, USUAL, DISTANT, ERRATIC })) {
+  for (const [name, connection] of Object.entries({ NEARBY, USUAL, DISTANT, ERRATIC, LOSSY })) {
     it(`stamps at least nine in ten inputs so that they arrive in time, if the connection is ${name.toLowerCase()}`, () => {
       const match = new SimulatedMatch(rules, [connection, connection]);
       const seat = match.seats[0]!;
@@ -80,6 +80,23 @@ describe("Predictor", () => {
       // Stamping further ahead than necessary would also be in time, but would lengthen every rollback.
       const roundTripTicks = (2 * (connection.delayMs + connection.jitterMs) * 30) / 1_000;
       expect(seat.shown!.tick - seat.predictor.confirmed!.tick).to.be.at.most(Math.ceil(roundTripTicks) + 1);
+    });
+  }
+
+  for (const directions of [["up"], ["down"], ["up", "down"]] as const) {
+    it(`returns to its usual input delay within a second of each stall, if the link stalls ${directions.join(" and ")}`, () => {
+      const match = new SimulatedMatch(rules, [NEARBY, NEARBY]);
+      const seat = match.seats[0]!;
+      match.seats[1]!.input = MOCK_INPUTS.neverEnd;
+      match.run(COUNTDOWN_MS + 500);
+      for (const stallMs of [300, 1_000, 600, 2_500, 450]) {
+        for (const direction of directions) seat[direction].stall(match.now + stallMs);
+        match.run(stallMs + 1_000);
+        match.run(1_000, () => {
+          const { stamp } = decodeInput(seat.sent.at(-1)!.bytes)!;
+          expect(stamp - match.room.tick, `ticks ahead after ${stallMs} ms`).to.be.at.most(4);
+        });
+      }
     });
   }
 

@@ -37,6 +37,7 @@ const RESEND_MS = 200;
 /** One direction of a connection, which delivers in order. */
 class Pipe {
   private queue: { readonly arrivesAt: number; readonly bytes: Uint8Array }[] = [];
+  private stalledUntil = 0;
 
   constructor(
     private readonly connection: Connection,
@@ -51,9 +52,15 @@ class Pipe {
   }
 
   take(now: number): readonly Uint8Array[] {
+    if (now < this.stalledUntil) return [];
     const arrived = this.queue.filter(({ arrivesAt }) => arrivesAt <= now);
     this.queue = this.queue.slice(arrived.length);
     return arrived.map(({ bytes }) => bytes);
+  }
+
+  /** Delivers nothing until the given time. */
+  stall(until: number): void {
+    this.stalledUntil = until;
   }
 
   clear(): void {
