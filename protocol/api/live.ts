@@ -5,6 +5,17 @@
  */
 export const LIVE_PATH = "/live";
 export const MATCH_PARAMETER = "match";
+/** The optional query parameters of a WebSocket that carry an `Attempt`. */
+export const PAGE_PARAMETER = "page";
+export const ATTEMPT_PARAMETER = "attempt";
+
+/** One attempt of a page to connect. Attempts can arrive in any order, so the referee compares their numbers. */
+export interface Attempt {
+  /** A random ID of 1 to 64 letters, digits, hyphens or underscores, which the page keeps for all its attempts. */
+  readonly page: string;
+  /** A whole number of at most nine digits, which grows with each attempt of the page. */
+  readonly number: number;
+}
 
 /** What the lobby gives one player for one real-time match. */
 export interface MatchPass {

@@ -1,5 +1,6 @@
-import { LIVE_PATH, MATCH_PARAMETER } from "../../protocol/api/live";
+import { ATTEMPT_PARAMETER, LIVE_PATH, MATCH_PARAMETER, PAGE_PARAMETER } from "../../protocol/api/live";
 import { decodeRefereeMessage, type RefereeMessage } from "../../protocol/game/liveMessages";
+import { bytesToHex } from "../../protocol/hex";
 import { ServerError, ask, socketAt, type Server } from "../site/server";
 import { OPEN } from "../transport/liveness";
 import type { SocketLike } from "../transport/webSocketTransport";
@@ -7,9 +8,12 @@ import type { RefereeConnection } from "./matchPlayer";
 
 /** The time without a message after which a connection is considered dead. The referee sends one every second. */
 const IDLE_TIMEOUT_MS = 3_000;
+/** The time allowed for a handshake. It grows by this much with each failure, so that a slow link can connect. */
+const HANDSHAKE_MS = 3_000;
+const MAX_HANDSHAKE_MS = 30_000;
 /** The pause before the second attempt to reconnect. It doubles with each attempt. The first attempt is immediate. */
 const FIRST_RETRY_MS = 200;
-const MAX_RETRY_MS = 3_000;
+const MAX_RETRY_MS = 1_000;
 
 /**
  * The state of a `MatchLink`:
@@ -45,6 +49,10 @@ export class MatchLink implements RefereeConnection {
   private socket: BinarySocket | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private failures = 0;
+  /** The failures in a row that came before the first message. Losing a working connection is not one of them. */
+  private failedHandshakes = 0;
+  private attempts = 0;
+  private readonly page = bytesToHex(crypto.getRandomValues(new Uint8Array(8)));
   private readonly path: string;
 
   /**
@@ -62,10 +70,12 @@ export class MatchLink implements RefereeConnection {
   /** Opens a new connection, which replaces any other connection of this seat. */
   connect(): void {
     this.disconnect();
-    const socket = socketAt(this.server, this.path) as unknown as BinarySocket;
+    this.attempts += 1;
+    const path = `${this.path}&${PAGE_PARAMETER}=${this.page}&${ATTEMPT_PARAMETER}=${this.attempts}`;
+    const socket = socketAt(this.server, path) as unknown as BinarySocket;
     socket.binaryType = "arraybuffer";
     this.socket = socket;
-    this.expectMessage();
+    this.expectMessage(Math.min(HANDSHAKE_MS * (this.failedHandshakes + 1), MAX_HANDSHAKE_MS));
     socket.addEventListener("message", ({ data }) => {
       if (socket === this.socket) this.receive(new Uint8Array(data as ArrayBuffer));
     });
@@ -97,7 +107,8 @@ export class MatchLink implements RefereeConnection {
     if (message === undefined) return this.retry();
     if (message.type === "replaced") return this.stop("replaced");
     this.failures = 0;
-    this.expectMessage();
+    this.failedHandshakes = 0;
+    this.expectMessage(IDLE_TIMEOUT_MS);
     if (message.type === "snapshot" || message.type === "waiting") this.sinceSnapshot = [];
     this.sinceSnapshot.push(message);
     if (message.type === "verdict" || message.type === "cancelled") this.close();
@@ -105,9 +116,9 @@ export class MatchLink implements RefereeConnection {
     this.listener?.(message);
   }
 
-  private expectMessage(): void {
+  private expectMessage(timeoutMs: number): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.retry(), IDLE_TIMEOUT_MS);
+    this.timer = setTimeout(() => this.retry(), timeoutMs);
   }
 
   private retry(): void {
@@ -115,6 +126,7 @@ export class MatchLink implements RefereeConnection {
     // A browser does not reveal why an upgrade failed, so a plain request finds out whether the match still exists.
     if (this.failures > 0) void this.checkMatch();
     this.failures += 1;
+    if (this.status === "connecting") this.failedHandshakes += 1;
     this.disconnect();
     this.timer = setTimeout(() => this.connect(), pauseMs);
     this.report("connecting");

@@ -1,4 +1,5 @@
 import { hexlify } from "ethers";
+import type { Attempt } from "../../protocol/api/live";
 import type { RoomRequest } from "../../protocol/api/rooms";
 import { INPUT_BYTES, encodeRefereeMessage, type CancelReason } from "../../protocol/game/liveMessages";
 import type { L2Session } from "../../sdk/layer2/sequencerApi";
@@ -6,6 +7,7 @@ import type { SessionId } from "../../sdk/layer2/terms";
 import type { LiveRules } from "../../sdk/live/liveRules";
 import type { Lock } from "../../sdk/live/lock";
 import { Room, type MatchResult } from "../../sdk/live/room";
+import { AttemptOrder } from "./attemptOrder";
 
 const WAITING = encodeRefereeMessage({ type: "waiting" });
 const REPLACED = encodeRefereeMessage({ type: "replaced" });
@@ -40,6 +42,7 @@ export class Match {
   /** The seat of each player, once the table has started. */
   private seats: readonly number[] = [];
   private readonly connections = new Map<number, Connection>();
+  private readonly attempts = new Map<number, AttemptOrder>();
 
   constructor(
     readonly request: RoomRequest,
@@ -72,8 +75,14 @@ export class Match {
     });
   }
 
-  /** Gives a player's seat to a new connection, and closes the previous one. */
-  connect(player: number, connection: Connection): void {
+  /**
+   * Gives a player's seat to a new connection, and closes the previous one. If the page has already made a later
+   * attempt, it closes the new connection instead.
+   * @param attempt If it is missing, the connection counts as that of another page.
+   */
+  connect(player: number, connection: Connection, attempt?: Attempt): void {
+    const order = this.attempts.getOrInsertComputed(player, () => new AttemptOrder());
+    if (attempt !== undefined && !order.admit(attempt)) return connection.close();
     const previous = this.connections.get(player);
     previous?.send(REPLACED);
     previous?.close();

@@ -2,7 +2,7 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { WebSocket, WebSocketServer } from "ws";
-import { LIVE_PATH, MATCH_PARAMETER } from "../../protocol/api/live";
+import { ATTEMPT_PARAMETER, LIVE_PATH, MATCH_PARAMETER, PAGE_PARAMETER, type Attempt } from "../../protocol/api/live";
 import { INPUT_BYTES } from "../../protocol/game/liveMessages";
 import { notFound } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -23,8 +23,18 @@ const INPUT_FRAME_BYTES = 6 + INPUT_BYTES;
 /** The time that a page gets to acknowledge the end of its connection. */
 const CLOSE_MS = 1_000;
 
-function tokenIn({ url = "" }: IncomingMessage): string {
-  return new URLSearchParams(url.slice(url.indexOf("?") + 1)).get(MATCH_PARAMETER) ?? "";
+function parameterOf({ url = "" }: IncomingMessage, name: string): string {
+  return new URLSearchParams(url.slice(url.indexOf("?") + 1)).get(name) ?? "";
+}
+
+const tokenIn = (request: IncomingMessage): string => parameterOf(request, MATCH_PARAMETER);
+
+/** Returns a request's attempt, or `undefined` if it has no valid one. Clients of release 3.0.0 send none. */
+function attemptIn(request: IncomingMessage): Attempt | undefined {
+  const page = parameterOf(request, PAGE_PARAMETER);
+  const number = parameterOf(request, ATTEMPT_PARAMETER);
+  const isValid = /^[\w-]{1,64}$/.test(page) && /^\d{1,9}$/.test(number);
+  return isValid ? { page, number: Number(number) } : undefined;
 }
 
 /** Wraps a player's WebSocket, so that a player who does not read cannot fill the referee's memory. */
@@ -56,7 +66,7 @@ export function addMatchSockets(app: FastifyInstance, referee: Referee, metrics:
   const connectionRate = new RateLimit(CONNECTIONS.perSecond, CONNECTIONS.burst, clock);
   const keyOf = ({ match, player }: Pass): string => `${match.id}/${player}`;
 
-  const serve = (socket: WebSocket, stream: Duplex, pass: Pass): void => {
+  const serve = (socket: WebSocket, stream: Duplex, pass: Pass, attempt: Attempt | undefined): void => {
     const { match, player } = pass;
     const key = keyOf(pass);
     const connection = connectionOf(socket);
@@ -74,7 +84,7 @@ export function addMatchSockets(app: FastifyInstance, referee: Referee, metrics:
       match.disconnect(player, connection);
     });
     metrics.sockets.inc();
-    match.connect(player, connection);
+    match.connect(player, connection, attempt);
     // Tokens of finished matches are easy to collect, so their holders get no time to keep a connection open.
     if (match.result !== undefined) stream.end(() => stream.destroy());
   };
@@ -83,7 +93,7 @@ export function addMatchSockets(app: FastifyInstance, referee: Referee, metrics:
     const pass = referee.passOf(tokenIn(request));
     if (pass === undefined) return rejectUpgrade(stream, 404);
     if (!connectionRate.allows(keyOf(pass))) return rejectUpgrade(stream, 429);
-    server.handleUpgrade(request, stream, head, (socket) => serve(socket, stream, pass));
+    server.handleUpgrade(request, stream, head, (socket) => serve(socket, stream, pass, attemptIn(request)));
   });
   app.get(LIVE_PATH, async ({ raw }, reply) => {
     reply.headers({ "access-control-allow-origin": "*", "cache-control": "no-store" });

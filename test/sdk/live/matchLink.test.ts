@@ -33,6 +33,7 @@ describe("MatchLink", () => {
   let sockets: FakeSocket[];
   let response: { readonly status: number; readonly error?: string };
   let link: MatchLink;
+  let queries: URLSearchParams[];
   const newest = (): FakeSocket => sockets.at(-1)!;
 
   /** Lets the link's requests finish, and then advances its timers. */
@@ -51,8 +52,10 @@ describe("MatchLink", () => {
   beforeEach(() => {
     mock.timers.enable({ apis: ["setTimeout"] });
     sockets = [];
+    queries = [];
     response = { status: 200 };
-    const connect = (): FakeSocket => {
+    const connect = (url: string): FakeSocket => {
+      queries.push(new URL(url).searchParams);
       sockets.push(new FakeSocket());
       return newest();
     };
@@ -90,6 +93,23 @@ describe("MatchLink", () => {
     sockets[0]!.deliver({ type: "replaced" });
     expect(sockets).to.have.lengthOf(2);
     expect(link.status).to.equal("connecting");
+  });
+
+  it("numbers its attempts, and gives them all the same page ID", async () => {
+    await failAttempts(2);
+    expect(queries.map((query) => query.get("attempt"))).to.deep.equal(["1", "2", "3"]);
+    expect(new Set(queries.map((query) => query.get("page"))).size).to.equal(1);
+  });
+
+  it("allows more time for a handshake after each failure", async () => {
+    for (const allowedMs of [3_000, 6_000, 9_000]) {
+      const socket = newest();
+      await wait(allowedMs - 1_001);
+      expect(socket.readyState).to.equal(1);
+      await wait(1_001);
+      expect(socket.readyState).to.equal(3);
+      await wait(1_000);
+    }
   });
 
   it("does not reconnect by itself after another page has taken the seat", async () => {

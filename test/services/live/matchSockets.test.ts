@@ -86,6 +86,37 @@ describe("Referee: players' sockets", () => {
     }),
   );
 
+  it(
+    "closes an abandoned attempt that arrives late, whichever connection has the seat by then",
+    withReferee(async (scene) => {
+      const { tokens, pages } = await scene.start();
+      const pathOf = (page: string, attempt: number): string => `${tokens[0]}&page=${page}&attempt=${attempt}`;
+      const expectClosed = async (page: string, attempt: number): Promise<void> => {
+        const late = scene.open(pathOf(page, attempt));
+        expect(await late.closed()).to.equal(undefined);
+      };
+      const ninth = await scene.connect(pathOf("a", 9));
+      const tenth = await scene.connect(pathOf("a", 10));
+      await ninth.closed();
+      await expectClosed("a", 8);
+      await expectClosed("a", 10);
+      await scene.play([tenth, pages[1]], [7, 8]);
+      expect(tenth.all("frame").at(-1)?.inputs).to.deep.equal([7, 8]);
+
+      tenth.socket.close();
+      await tenth.closed();
+      await expectClosed("a", 7);
+
+      const otherPage = await scene.connect(pathOf("b", 1));
+      await expectClosed("a", 6);
+      await scene.play([otherPage, pages[1]], [5, 8]);
+      expect(otherPage.all("frame").at(-1)?.inputs).to.deep.equal([5, 8]);
+
+      await scene.connect(tokens[0]);
+      expect(await otherPage.closed()).to.deep.equal({ type: "replaced" });
+    }),
+  );
+
   for (const [title, misbehave] of Object.entries(BAD_INPUT)) {
     it(
       `closes a socket that sends ${title}, and continues the match without that seat`,

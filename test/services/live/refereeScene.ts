@@ -134,9 +134,14 @@ export class RefereeScene {
 
   /** Connects with a match token, and waits for the first message. Rejects if the upgrade is refused. */
   async connect(token = "", origin = this.referee.address): Promise<Page> {
-    const page = new Page(new WebSocket(`${origin.replace("http", "ws")}${LIVE_PATH}?match=${token}`));
+    const page = this.open(token, origin);
     await once(page.socket, "message");
     return page;
+  }
+
+  /** Opens a socket without waiting for the referee's first message. */
+  open(token: string, origin = this.referee.address): Page {
+    return new Page(new WebSocket(`${origin.replace("http", "ws")}${LIVE_PATH}?match=${token}`));
   }
 
   /** Arranges a duel as the lobby does, up to the point at which only the second player's join is missing. */
