@@ -6,6 +6,8 @@ import { build as bundle } from "esbuild";
 import type { Plugin } from "vite" with { "resolution-mode": "import" };
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
+import { BROWSER_CHECK, BROWSER_TARGET } from "../protocol/minimumBrowser";
+import { compileCss } from "../sdk/command/compileCss";
 import { GAME_FILE } from "../sdk/command/gameFile";
 import { packGame } from "../sdk/command/packGame";
 import { licencesOf } from "../tools/build/licences";
@@ -58,6 +60,12 @@ const SOLVE_IN_WORKER = {
   resolveId: (source: string) => (source === "./solveChallenge" ? join(__dirname, "src/chain/solveInWorker.ts") : null),
 };
 
+/** Runs the browser check before the web app's own script. The web server's policy allows it by its hash. */
+const CHECK_BROWSER: Plugin = {
+  name: "check-browser",
+  transformIndexHtml: (html) => html.replace("</title>", () => `</title><script>${BROWSER_CHECK}</script>`),
+};
+
 /** The code behind the main tabs and the sign-in sheet, which most visitors open. */
 const PRELOADED = /src.(account|app|features.(home|play|market|earn|wallet|inbox|world.WorldPage))\b/;
 /** The pages in those folders that most visitors never open. */
@@ -102,7 +110,7 @@ async function buildWebApp(): Promise<void> {
   const chinese = mergeChinese();
   const { plugin: preloading, resolveDependencies } = selectivePreloading();
   await build({
-    plugins: [collect, SOLVE_IN_WORKER, preloading],
+    plugins: [collect, CHECK_BROWSER, SOLVE_IN_WORKER, preloading],
     worker: { plugins: () => [collect] },
     define: { CHINESE_PATH: JSON.stringify(chinese.path) },
     configFile: false,
@@ -113,7 +121,7 @@ async function buildWebApp(): Promise<void> {
     build: {
       outDir: DRAFT,
       emptyOutDir: true,
-      target: "es2022",
+      target: BROWSER_TARGET,
       assetsInlineLimit: 0,
       // A browser without module preloading still loads every chunk, so the polyfill is not worth its size.
       modulePreload: { polyfill: false, resolveDependencies },
@@ -136,7 +144,7 @@ async function buildWebApp(): Promise<void> {
     bundle: true,
     minify: true,
     outfile: join(DRAFT, "service-worker.js"),
-    target: "es2022",
+    target: BROWSER_TARGET,
     format: "iife",
     define: { PAGE_SEGMENTS: JSON.stringify([...new Set(paths.map((path) => path.split("/")[1]))]) },
   });
@@ -158,7 +166,7 @@ function mergeChinese(): { readonly path: string; readonly json: string } {
 
 /**
  * Builds the standalone world viewer, a single HTML file that can be opened from a local folder. Its Content Security
- * Policy allows only its own inline script.
+ * Policy allows only its own inline scripts.
  */
 async function packWorld(): Promise<string> {
   const { outputFiles } = await bundle({
@@ -167,15 +175,19 @@ async function packWorld(): Promise<string> {
     minify: true,
     write: false,
     outdir: "unused",
-    target: "es2022",
+    target: BROWSER_TARGET,
     format: "iife",
   });
-  const [script = "", style] = [".js", ".css"].map((end) => outputFiles.find(({ path }) => path.endsWith(end))?.text);
-  const hash = createHash("sha256").update(script).digest("base64");
-  const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; connect-src http: https: ws: wss:`;
+  const [script = "", style = ""] = [".js", ".css"].map(
+    (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text,
+  );
+  const hashes = [BROWSER_CHECK, script].map(
+    (each) => `'sha256-${createHash("sha256").update(each).digest("base64")}'`,
+  );
+  const policy = `default-src 'none'; script-src ${hashes.join(" ")}; style-src 'unsafe-inline'; connect-src http: https: ws: wss:`;
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="content-security-policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>COS GameNet</title>
-<style>${style}</style><body><script>${script}</script></body></html>`;
+<script>${BROWSER_CHECK}</script><style>${compileCss(style)}</style><body><script>${script}</script></body></html>`;
 }
 
 /** Packs the sample games in `samples`, in the same way that `cos-gamenet publish` packs a studio's game. */

@@ -4,8 +4,10 @@ import { build, type Plugin } from "esbuild";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { type FileId } from "../../protocol/files/cid";
 import { MAX_BYTES, isPicture, manifestSchema, type Manifest } from "../../protocol/game/manifest";
+import { BROWSER_CHECK, BROWSER_TARGET } from "../../protocol/minimumBrowser";
 import { CommandError } from "./commandError";
 import { readBoardSource } from "./boardSource";
+import { compileCss } from "./compileCss";
 import { GAME_FILE, readGameFile, type GameSource } from "./gameFile";
 import { readProjectFile } from "./projectFile";
 
@@ -116,7 +118,7 @@ async function boardOf(folder: string, path: string): Promise<Uint8Array> {
   return bytes;
 }
 
-/** Bundles a script and everything that it imports into a single HTML file. */
+/** Bundles a script and everything that it imports into a single HTML file for the minimum browser. */
 export async function bundle(folder: string, entry: string): Promise<Uint8Array> {
   const inlined = ASSET_TYPES.map((type) => [`.${type}`, "dataurl"] as const);
   const undecoded: CommandError[] = [];
@@ -128,7 +130,7 @@ export async function bundle(folder: string, entry: string): Promise<Uint8Array>
     bundle: true,
     minify: true,
     write: false,
-    target: "es2022",
+    target: BROWSER_TARGET,
     logLevel: "silent",
     charset: "utf8",
     plugins: [skipNodeModules, decodeSources(undecoded)],
@@ -139,13 +141,13 @@ export async function bundle(folder: string, entry: string): Promise<Uint8Array>
   });
   // Comments have been removed by now, so their encoding does not matter.
   if (undecoded.length > 0 && outputFiles.some(({ text }) => /\ufffd|\\u?fffd/i.test(text))) throw undecoded[0];
-  const [script, style] = [".js", ".css"].map(
-    (type) => outputFiles.find(({ path }) => path.endsWith(type))?.text ?? "",
+  const [script = "", style = ""] = [".js", ".css"].map(
+    (type) => outputFiles.find(({ path }) => path.endsWith(type))?.text,
   );
-  const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Board</title><style>${style}</style>`;
+  const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Board</title><script>${BROWSER_CHECK}</script><style>${compileCss(style)}</style>`;
   // esbuild escapes `</script>` but not `<!--`, which can make the HTML parser miss the script's closing tag.
   return new TextEncoder().encode(
-    `<!doctype html><html lang="en">${head}<body><script>${script?.replaceAll("<!--", "\\x3C!--")}</script>`,
+    `<!doctype html><html lang="en">${head}<body><script>${script.replaceAll("<!--", "\\x3C!--")}</script>`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
@@ -10,6 +11,7 @@ import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/api/keeper";
+import { BROWSER_CHECK } from "../../protocol/minimumBrowser";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { webAppRemedy } from "../../runtime/hints";
 import { boundJsonBodies } from "../../runtime/http/boundedJson";
@@ -67,7 +69,7 @@ const ROOT_FILES = [
 const appHeaders = (filesOrigin = "") => ({
   "content-security-policy": [
     "default-src 'none'",
-    "script-src 'self' 'wasm-unsafe-eval'",
+    `script-src 'self' 'wasm-unsafe-eval' 'sha256-${hash("sha256", BROWSER_CHECK, "base64")}'`,
     "style-src 'self'",
     "font-src 'self'",
     // The web app draws avatars as data URLs. This is safe because images cannot run scripts.

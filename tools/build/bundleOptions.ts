@@ -36,7 +36,7 @@ export const ENTRY_POINTS: Readonly<Record<string, EntryPoints>> = {
 const MAIN = "Main";
 
 /** Packages that are loaded from `node_modules`, because they find their own files by path. */
-const DEVELOPMENT_TOOLS = ["esbuild", "hardhat"];
+const DEVELOPMENT_TOOLS = ["esbuild", "hardhat", "lightningcss"];
 /** Packages that `pg`, `ws` and `debug` use only if they happen to be installed. */
 const UNUSED_OPTIONAL_PACKAGES = ["pg-native", "bufferutil", "utf-8-validate", "supports-color"];
 

@@ -1,8 +1,9 @@
 import { createRequire } from "node:module";
 import type { CompatData, Identifier } from "@mdn/browser-compat-data";
+import { MINIMUM_BROWSER } from "../../protocol/minimumBrowser";
 
 /** The oldest version of iOS on which the code that browsers load must run. */
-export const OLDEST_IOS = "16.4";
+export const OLDEST_IOS = MINIMUM_BROWSER.ios;
 
 /** Answers which web APIs {@link OLDEST_IOS} lacks. An API that MDN's data does not list counts as supported. */
 export interface IosSupport {

@@ -22,7 +22,7 @@ function folderWith(files: Readonly<Record<string, string | Uint8Array>>): strin
 async function resultOf(script: string, files = {}): Promise<string> {
   const html = Buffer.from(await bundle(folderWith({ ...files, "board.js": script }), "./board.js")).toString();
   const context = { result: "", location: { href: "https://files.example/" } };
-  runInNewContext(html.split(/<\/?script>/)[1] as string, context);
+  runInNewContext(html.split(/<\/?script>/).at(-2) as string, context);
   return context.result;
 }
 

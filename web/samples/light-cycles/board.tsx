@@ -40,7 +40,8 @@ function setInput(table: BoardTable, value: number): void {
   input = value;
 }
 
-const colorOf = ({ light, dark }: Look): string => `light-dark(${light}, ${dark})`;
+/** Returns the style from which the style sheet derives `--color` for the present theme. */
+const colorsOf = ({ light, dark }: Look) => ({ "--light": light, "--dark": dark });
 
 /** Draws the arena on every animation frame, and returns the reference to give to its canvas. */
 function useArena({ prediction, seat }: Props) {
@@ -76,7 +77,7 @@ function Scores({ table, view, seat, points, crashed, scorers }: Situation) {
         const look = lookOf(player, seat);
         const classes = [player === seat && "own", crashed.includes(player) && !scorers.includes(player) && "out"];
         return (
-          <li key={player} class={classes.filter(Boolean).join(" ")} style={{ "--color": colorOf(look) }}>
+          <li key={player} class={classes.filter(Boolean).join(" ")} style={colorsOf(look)}>
             <svg viewBox="-1.3 -1.3 2.6 2.6" aria-hidden="true">
               <path d={look.emblem} />
             </svg>
@@ -102,7 +103,7 @@ function Result(situation: Situation) {
   const [scorer = seat] = scorers;
   const [, crashY = 0] = view.cycles.find(({ crashedAt }) => crashedAt === view.steps)?.cell ?? [];
   const style = {
-    "--color": scorers.length === 1 ? colorOf(lookOf(scorer, seat)) : "var(--ink)",
+    ...(scorers.length === 1 ? colorsOf(lookOf(scorer, seat)) : { "--color": "var(--ink)" }),
     top: fractionOf(crashY) < 0.5 ? "22%" : "-22%",
   };
   return (
@@ -150,7 +151,7 @@ function Board(props: Props) {
     <div
       ref={scene}
       class="cycles"
-      style={{ "--color": colorOf(lookOf(seat, seat)) }}
+      style={colorsOf(lookOf(seat, seat))}
       role="application"
       tabIndex={0}
       aria-label={say("Light cycles. Turn with the arrow keys or WASD.", "光轨飞车。用方向键或 WASD 转向。")}
