@@ -22,21 +22,22 @@ describe("Web app: file storage page", () => {
       await see(page, "Storage used: 0 B of 100 MiB");
       await page.getByLabel("File, up to").setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });
       await act(button(page, "Upload"));
-      await see(page, fileIdOf(buffer).cid);
+      await page.locator(".positions").getByText("a.js").waitFor();
       const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
       expect(buffer.equals(readFileSync(await download.path()))).to.equal(true);
+      expect(download.suggestedFilename()).to.equal("a.js");
       // This site does not seed, so a magnet link would find no peer.
       expect(await link(page, "Magnet link").count()).to.equal(0);
       const [torrent] = await Promise.all([page.waitForEvent("download"), link(page, "Torrent file").click()]);
       expect(readFileSync(await torrent.path(), "latin1")).to.include(`${webApp.filesOrigin}/files/`);
       await audit(page, "files");
-      // Without a files origin, the page fetches the file and saves it itself.
-      const network = (await (await fetch(`${webApp.url}/network`)).json()) as object;
-      await page.route("**/network", (route) => route.fulfill({ json: { ...network, filesOrigin: undefined } }));
       await page.reload();
-      const [saved] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
-      expect(saved.url()).to.match(/^blob:/);
-      expect(buffer.equals(readFileSync(await saved.path()))).to.equal(true);
+      await see(page, "a.js");
+      // Another browser has no note of the name.
+      const { cid } = fileIdOf(buffer);
+      await page.evaluate(`localStorage.removeItem(Object.keys(localStorage).find((key) => key.endsWith("${cid}")))`);
+      await page.reload();
+      await see(page, `Unnamed file ${cid.slice(-6)}`);
       await act(button(page, "Remove file"));
       await see(page, "Storage used: 0 B");
       await leave();

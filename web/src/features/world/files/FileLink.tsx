@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { ServerError } from "../../../../../sdk/site/server";
-import { requireNetwork } from "../../../chain/networkState";
 import { useAction } from "../../../chain/useAction";
+import { t } from "../../../ui/language";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { save } from "../../attachments/saveFile";
 
 interface FileLinkProps {
@@ -11,16 +12,24 @@ interface FileLinkProps {
   readonly children: ComponentChildren;
 }
 
-/** A link that downloads an upload. A site without a files origin refuses links, so the page then fetches the file. */
+/**
+ * A link that downloads an upload. The page fetches the file, because a browser drops the name of a download from the
+ * files origin, and a site without that origin refuses links.
+ */
 export function FileLink({ href, name, children }: FileLinkProps) {
   const { isBusy, problem, run } = useAction();
   const fetchAndSave = async (): Promise<void> => {
     const response = await fetch(href);
+    if (response.status === 404) {
+      throw new UserFacingError(
+        "FILE_MISSING",
+        t("This site does not have the file. You can upload it again for free."),
+      );
+    }
     if (!response.ok) throw new ServerError(response.status === 410 ? "BLOCKED" : "FILES_UNAVAILABLE");
     save({ name, content: new Uint8Array(await response.arrayBuffer()) });
   };
   const onClick = (event: MouseEvent): void => {
-    if (requireNetwork().filesOrigin !== undefined) return;
     event.preventDefault();
     run(fetchAndSave);
   };

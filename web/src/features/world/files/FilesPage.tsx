@@ -1,9 +1,11 @@
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import type { FileAvailability } from "../../../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../../../protocol/files/cid";
 import { PRIVATE_MARK, isPrivate } from "../../../../../sdk/files/privateFile";
 import { ServerError, ask } from "../../../../../sdk/site/server";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
+import { showToast } from "../../../ui/showToast";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { server } from "../../../chain/networkState";
 import { useCachedQuery } from "../../../chain/queries";
@@ -12,6 +14,7 @@ import { t } from "../../../ui/language";
 import { Age, Empty, Pending, Section } from "../../../ui/parts";
 import { ActionForm } from "../../../chain/useAction";
 import { FileLink } from "./FileLink";
+import { downloadName, noteFile, noteOf, shownName } from "./fileNotes";
 import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
 import "./files.css";
 
@@ -67,8 +70,9 @@ function Upload({ user, storage }: AccountProps & { readonly storage: Storage })
     if (chosen.value === undefined) {
       throw new UserFacingError("BAD_FILE", t("Choose a file between 1 byte and 64 MiB."));
     }
+    const { name } = chosen.value;
     const file = isSecret.value ? await (await privateFiles()).encrypted(user, chosen.value) : chosen.value;
-    await pinFile(user, file, storage);
+    await pinFile(user, file, name, storage);
     return t("Upload");
   };
   const used = sizeText(storage.used);
@@ -90,18 +94,39 @@ function Upload({ user, storage }: AccountProps & { readonly storage: Storage })
 }
 
 function Listed(props: AccountProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
+  const { user, isOpen } = props;
   const { cid, size, isBeyond } = props.file;
+  const file = { cid, size };
+  const note = noteOf(user.address, cid);
+  const savedAs = downloadName(cid, note);
   const isAsked = useSignal(false);
-  const unpin = () => unpinFile(props.user, cid).then(() => t("Remove file"));
+  const showsServers = isOpen || isAsked.value;
+  const unpin = () => unpinFile(user, file).then(() => t("Remove file"));
+  useEffect(() => {
+    // If this fails, the buttons of a private file stay, and check again when they are pressed.
+    if (showsServers) checkPrivate({ user, file }).catch(() => undefined);
+  }, [showsServers]);
   return (
     <li>
-      <code>{cid}</code>
+      <strong>
+        <bdi translate={false}>{shownName(cid, note)}</bdi>
+      </strong>
       <p class="muted">{sizeText(size)}</p>
       {isBeyond && (
         <p class="problem">{t("Your stake does not cover this file. Servers will delete it within seven days.")}</p>
       )}
-      {props.isOpen || isAsked.value ? (
-        <FileServers user={props.user} file={{ cid, size }} />
+      {note.isPrivate !== false && <PrivateActions user={user} file={file} />}
+      <p class="links">
+        <FileLink href={`/files/${cid}`} name={savedAs}>
+          {t("Download")}
+        </FileLink>
+        <FileLink href={`/torrents/${cid}`} name={`${savedAs}.torrent`}>
+          {t("Torrent file")}
+        </FileLink>
+        <a href={`/complaints?subject=${cid}`}>{t("File a complaint")}</a>
+      </p>
+      {showsServers ? (
+        <FileServers cid={cid} />
       ) : (
         <button
           onClick={() => {
@@ -111,9 +136,6 @@ function Listed(props: AccountProps & { readonly file: Storage["files"][number];
           {t("Show servers")}
         </button>
       )}
-      <p class="links">
-        <a href={`/complaints?subject=${cid}`}>{t("File a complaint")}</a>
-      </p>
       <ActionForm label={t("Remove file")} action={unpin} />
     </li>
   );
@@ -123,25 +145,38 @@ interface FileProps extends AccountProps {
   readonly file: FileId;
 }
 
-/** Shows buttons to open and share a file, if its first bytes mark it as a private (encrypted) file. */
-function Private({ user, file }: FileProps) {
-  const { value } = useCachedQuery(`start ${file.cid}`, async () => {
-    const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
-    if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
-    return isPrivate(new Uint8Array(await response.arrayBuffer()));
-  });
-  const open = t("Open private file");
+/** Returns true if a file is private (encrypted). Unless the browser already knows, it reads the file's first bytes. */
+async function checkPrivate({ user, file: { cid } }: FileProps): Promise<boolean> {
+  const known = noteOf(user.address, cid).isPrivate;
+  if (known !== undefined) return known;
+  const response = await fetch(`/files/${cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
+  if (!response.ok) throw new ServerError(response.status === 410 ? "BLOCKED" : "FILES_UNAVAILABLE");
+  const isMarked = isPrivate(new Uint8Array(await response.arrayBuffer()));
+  noteFile(user.address, cid, { isPrivate: isMarked });
+  return isMarked;
+}
+
+/** The buttons to open and share a file that is private, or that has not been checked yet. */
+function PrivateActions({ user, file }: FileProps) {
+  const ifPrivate = (action: "saveOwn" | "share", done?: string) => async () => {
+    if (!(await checkPrivate({ user, file }))) {
+      showToast(t("This file is public. Use Download to open it."), location.pathname, window);
+      return undefined;
+    }
+    const actions = await privateFiles();
+    await actions[action](user, file);
+    return done;
+  };
   const share = t("Share with a friend");
-  return value !== true ? null : (
+  return (
     <div class="row">
-      <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(user, file)} />
-      <ActionForm label={share} action={async () => (await privateFiles()).share(user, file).then(() => share)} />
+      <ActionForm label={t("Open private file")} action={ifPrivate("saveOwn")} />
+      <ActionForm label={share} action={ifPrivate("share", share)} />
     </div>
   );
 }
 
-function FileServers({ user, file }: FileProps) {
-  const { cid } = file;
+function FileServers({ cid }: Pick<FileId, "cid">) {
   const query = useCachedQuery(`hosts ${cid}`, () => ask<FileAvailability>(server, `/files/${cid}/servers`));
   if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked on this site.")}</p>;
   if (query.value === undefined) return <Pending of={query} />;
@@ -151,18 +186,8 @@ function FileServers({ user, file }: FileProps) {
   return (
     <>
       <p>{t("Available from {hosts}", { hosts })}</p>
-      {isHere && <Private user={user} file={file} />}
-      {isHere && (
-        <p class="links">
-          <FileLink href={`/files/${cid}`} name={cid}>
-            {t("Download")}
-          </FileLink>
-          {magnet?.startsWith("magnet:?") && <a href={magnet}>{t("Magnet link")}</a>}
-          <FileLink href={`/torrents/${cid}`} name={`${cid}.torrent`}>
-            {t("Torrent file")}
-          </FileLink>
-        </p>
-      )}
+      <code>{cid}</code>
+      {isHere && magnet?.startsWith("magnet:?") && <a href={magnet}>{t("Magnet link")}</a>}
     </>
   );
 }

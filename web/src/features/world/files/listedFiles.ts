@@ -4,11 +4,13 @@ import { spaceFor, spaceOf } from "../../../../../protocol/api/fileServerApi";
 import type { Page } from "../../../../../protocol/api/indexerApi";
 import { fileIdOf } from "../../../../../protocol/files/blocks";
 import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../../../protocol/files/cid";
+import { isPrivate } from "../../../../../sdk/files/privateFile";
 import { uploadFiles } from "../../../../../sdk/files/uploadFiles";
 import { ask, type ServerError } from "../../../../../sdk/site/server";
 import { UserFacingError, dynamicCode } from "../../../ui/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
+import { forgetFile, noteFile, noteOf, shownName } from "./fileNotes";
 
 /** Maximum number of indexer result pages to read when listing an account's files. */
 const PAGES = 10;
@@ -53,9 +55,15 @@ export async function readStorage({ site, address }: ConnectedAccount): Promise<
 
 /**
  * Pins a file on-chain, unless the account has already pinned it, and uploads it.
+ * @param name The name to remember. An encrypted `file` has none of its own.
  * @throws UserFacingError if the file's size is invalid, the quota is exceeded or the upload fails.
  */
-export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
+export async function pinFile(
+  user: ConnectedAccount,
+  file: File,
+  name: string,
+  { space, used }: Storage,
+): Promise<void> {
   const { site, address } = user;
   const { size } = file;
   if (size === 0 || size > MAX_FILE_BYTES) {
@@ -64,12 +72,14 @@ export async function pinFile(user: ConnectedAccount, file: File, { space, used 
   const bytes = new Uint8Array(await file.arrayBuffer());
   const { cid } = fileIdOf(bytes);
   const contract = site.contract("Files", FILES);
+  // The note comes first, so that a file has its name even if the page is closed during the transaction.
+  noteFile(address, cid, { name, isPrivate: isPrivate(bytes) });
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
     if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
     await transact(user, {
       label: t("Register file"),
       call: contract.call("pin", [digestOf(cid), size]),
-      terms: { amount: sizeText(size) },
+      terms: { effect: name, amount: sizeText(size) },
     });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }, { server: site.server }).catch(
@@ -79,9 +89,11 @@ export async function pinFile(user: ConnectedAccount, file: File, { space, used 
   );
 }
 
-export async function unpinFile(user: ConnectedAccount, cid: string): Promise<void> {
+export async function unpinFile(user: ConnectedAccount, { cid, size }: FileId): Promise<void> {
   const call = user.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
-  await transact(user, { label: t("Remove file"), call, terms: { effect: cid, amount: null } });
+  const name = shownName(cid, noteOf(user.address, cid));
+  await transact(user, { label: t("Remove file"), call, terms: { effect: name, amount: sizeText(size) } });
+  forgetFile(user.address, cid);
 }
 
 function rejectionOf(code: string): string {

@@ -6,6 +6,7 @@ import type { ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 import { download, opened, save } from "../../attachments/saveFile";
 import { sharingText } from "../../attachments/sharedFile";
+import { noteFile } from "./fileNotes";
 
 /**
  * Returns the EIP-712 data that a wallet signs to derive its file encryption keys. Never change this data, because
@@ -43,7 +44,9 @@ async function openOwn(user: ConnectedAccount, file: FileId) {
   const material = await currentSecret(user).material(secretData(user));
   const bytes = await download(file);
   const key = await fileKeyOf(material, bytes);
-  return { key, ...(await opened(key, bytes)) };
+  const { name, content } = await opened(key, bytes);
+  noteFile(user.address, file.cid, { name, isPrivate: true });
+  return { key, name, content };
 }
 
 export const saveOwn = async (user: ConnectedAccount, file: FileId): Promise<void> => save(await openOwn(user, file));

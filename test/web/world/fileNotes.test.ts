@@ -1,0 +1,29 @@
+import { expect } from "chai";
+import type * as FileNotes from "../../../web/src/features/world/files/fileNotes";
+import { BrowserProfile } from "../../support/web/browserProfile";
+
+const CID = "bafkreiabcdef";
+
+describe("File notes", () => {
+  let profile: BrowserProfile;
+  const openPage = () => profile.open<typeof FileNotes>(["features/world/files/fileNotes"]);
+
+  beforeEach(() => {
+    profile = new BrowserProfile();
+  });
+
+  it("keeps a file's name across a reload, for its account only", () => {
+    openPage().noteFile("0xA", CID, { name: "plan.txt" });
+    openPage().noteFile("0xa", CID, { isPrivate: true });
+    const { noteOf, downloadName } = openPage();
+    expect(downloadName(CID, noteOf("0xa", CID))).to.equal("plan.txt.encrypted");
+    expect(noteOf("0xb", CID)).to.deep.equal({});
+  });
+
+  it("names a file after the end of its CID if its note is damaged", () => {
+    openPage().noteFile("0xa", CID, { name: "plan.txt" });
+    for (const key of profile.items.keys()) profile.items.set(key, "{");
+    const { noteOf, downloadName } = openPage();
+    expect(downloadName(CID, noteOf("0xa", CID))).to.equal("file-abcdef");
+  });
+});
