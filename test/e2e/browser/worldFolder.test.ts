@@ -118,7 +118,7 @@ describe("world.html: standalone viewer with a third-party file server", () => {
     await page.evaluate(
       `(globalThis.loss = document.querySelector("canvas").getContext("webgl2").getExtension("WEBGL_lose_context")).loseContext()`,
     );
-    await see(page, "this device could not draw it");
+    await see(page, "This device could not draw it");
     await page.evaluate("loss.restoreContext()");
     const hidden = await atRest(page);
     await expectAccessible(page);
@@ -135,11 +135,12 @@ describe("world.html: standalone viewer with a third-party file server", () => {
     await page.locator('.world:not([data-at="50,50"])').waitFor({ state: "attached" });
   });
 
-  it("shows a map if WebGL is unavailable, and explains that a parcel is empty because its models are too large", async () => {
+  it("shows a map if WebGL is unavailable, and explains that a parcel is hidden because its models are too large", async () => {
     host.build(51, 50, [host.pin(stack({ count: 10_000, size: 16 }))], { isForSale: true });
     await visit("50,50", "HTMLCanvasElement.prototype.getContext = () => null;");
     await button(page, "Place 51 50 For sale · 51, 50").click();
-    await see(page, "This parcel is empty. The models have more than 8,000 m² of surface.");
+    await see(page, "This parcel is hidden. The models have more than 8,000 m² of surface.");
+    await page.getByRole("heading", { name: /^Hidden/ }).waitFor();
     await expectAccessible(page);
   });
 });

@@ -11,15 +11,18 @@ const MAX_PLACES = 100;
 
 const KINDS = {
   built: t("Built"),
+  hidden: t("Hidden"),
   claimed: t("Claimed"),
   sale: t("For sale"),
   free: t("Available to claim"),
   wild: t("Not claimable yet"),
 };
 
-function kindOf(grid: Grid, cell: Cell): keyof typeof KINDS {
+function kindOf(world: World, grid: Grid, cell: Cell): keyof typeof KINDS {
   const parcel = grid.get(keyOf(cell));
+  if (parcel?.isBlocked) return "hidden";
   if (parcel?.isForSale) return "sale";
+  if (world.contents.value.get(keyOf(cell))?.problem) return "hidden";
   if (parcel?.scene || isPlaza(cell)) return "built";
   return parcel ? "claimed" : isClaimable(grid, cell) ? "free" : "wild";
 }
@@ -57,9 +60,9 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
           {cells.map((cell) => (
             <button
               key={keyOf(cell)}
-              data-kind={kindOf(known, cell)}
+              data-kind={kindOf(world, known, cell)}
               aria-current={distance(cell, here) === 0 ? "location" : undefined}
-              aria-label={`${cell.x}, ${cell.y}: ${nameOf(cell) ?? KINDS[kindOf(known, cell)]}`}
+              aria-label={`${cell.x}, ${cell.y}: ${nameOf(cell) ?? KINDS[kindOf(world, known, cell)]}`}
               // Only adjacent parcels are tab stops. Keyboard users reach others through the list.
               tabIndex={distance(cell, here) === 1 ? 0 : -1}
               onClick={go(cell)}

@@ -74,7 +74,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
         )}
         {problem && (
           <p role="status" key={problem.message}>
-            {t("This parcel is empty. {why}", { why: problem.message })}{" "}
+            {t("This parcel is hidden. {why}", { why: problem.message })}{" "}
             {problem.code === "SLOW" && (
               <button onClick={() => world.setHidden(here, false)}>{t("Show anyway")}</button>
             )}

@@ -134,6 +134,7 @@ export class World {
     const here = this.land.here.value;
     const grid = this.land.grid.value;
     if (this.content.value?.scene?.name) return this.content.value.scene.name;
+    if (this.content.value?.problem) return t("Hidden");
     if (grid === undefined || isPlaza(here)) return t("Loading…");
     return grid.has(keyOf(here)) ? t("Claimed") : t("Unclaimed land");
   }

@@ -19,7 +19,7 @@ const AT_ONCE = 3;
  */
 const RETRY_MS = [1_000, 2_000, 4_000, 8_000, 30_000, 60_000];
 
-/** A parcel's content, or the reason why it is empty. */
+/** A parcel's content, or the reason why it is hidden. */
 export interface Content extends Partial<LoadedScene> {
   readonly cell: Cell;
   readonly problem?: ContentError;

@@ -17,7 +17,7 @@ const REASONS = untranslated({
   FILE_MISSING: "One of its files is not available from any server.",
   WRONG_SIZE: "It lists a file with the wrong size.",
   BLOCKED: "This content was blocked after a complaint.",
-  SLOW: "It was hidden because this device could not draw it in time.",
+  SLOW: "This device could not draw it in time.",
 });
 export type RejectionCode = keyof typeof REASONS;
 
