@@ -202,6 +202,10 @@ export class NostrRelay {
    * because the challenge is fresh, so a device with a wrong clock can still authenticate.
    */
   private prove(client: Client, event: NostrEvent): string | undefined {
+    if (client.avatar !== undefined) {
+      // Some clients authenticate again after a rejection. That grants nothing new, so it needs no proof.
+      return event.pubkey === client.avatar.key ? undefined : "restricted: open another connection for another key";
+    }
     const { challenge } = client;
     client.challenge = undefined;
     if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge) {
@@ -266,7 +270,8 @@ export class NostrRelay {
 }
 
 const UNPROVED = "auth-required: authenticate first (NIP-42)";
-const NO_TOKEN = "restricted: publishing needs a client token, get one from /tokens/challenge and connect with ?token=";
+const NO_TOKEN =
+  "restricted: other Nostr apps can only read here. Publishing needs a client token, get one from /tokens/challenge and connect with ?token=";
 const UNHEARD = "mute: the recipient is not listening on this relay";
 
 const tell = ({ send }: Client, ...frame: readonly unknown[]): void => send(JSON.stringify(frame));

@@ -19,6 +19,8 @@ async function exportChatKey(page: Page): Promise<Uint8Array> {
   await button(page, "Add friend").waitFor();
   const details = page.locator("details.formula");
   await details.locator("summary").click();
+  await see(page, "Messages are deleted after 30 days");
+  await see(page, "Other apps can only read your messages");
   await details.getByRole("button").click();
   const [nsec] = /nsec1\w{58}/.exec(await details.getByText(/nsec1/).innerText()) ?? [];
   return decode(nsec as `nsec1${string}`).data;

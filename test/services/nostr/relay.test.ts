@@ -72,6 +72,12 @@ describe("NostrRelay", () => {
     expect(verdict(join().ask("EVENT", victim.sign(KINDS.chat, { p: victim.key })))).to.equal("restricted");
   });
 
+  it("accepts a second authentication with the same key, and rejects one with another key", () => {
+    const ann = join();
+    expect(verdict(ann.ask("AUTH", ann.proof()))).to.equal(true);
+    expect(verdict(ann.ask("AUTH", connect().proof({ challenge: ann.got[0]?.[1] })))).to.equal("restricted");
+  });
+
   it("delivers an ephemeral event only to its recipient, and rejects unsupported kinds and missing or unknown recipients [NOSTR-2]", () => {
     const ann = join();
     const bob = join();

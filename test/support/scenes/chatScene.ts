@@ -22,8 +22,15 @@ const NOWHERE = "http://127.0.0.1:9";
 const log = createLog({ operator: "test", level: "warn" }, process.stdout);
 const connect = (url: string) => new WebSocket(url);
 
-/** Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved. */
-export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
+/**
+ * Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved.
+ * With a token secret, it is configured as on a site.
+ */
+export async function startChatRelay(
+  folder: string,
+  store: StoreLocation = { sqlite: join(folder, "chat.sqlite") },
+  tokenSecretFile?: string,
+) {
   const config = {
     ...nostrSettings.parse({}),
     ...CHAT_REALM,
@@ -34,12 +41,13 @@ export async function startChatRelay(folder: string, store: StoreLocation = { sq
     proxies: [],
     visitorRpc: NO_RPC,
     sequencer: NOWHERE,
+    tokenSecretFile,
   };
   const time = { monotonic: 0 };
   const withoutAccount = new Set<string>();
   const clock = { ...systemClock, now: Date.now, monotonic: () => time.monotonic };
   const hasAccount = async (address: string) => !withoutAccount.has(address);
-  const app = createHttpApi([], log);
+  const app = createHttpApi([], log, tokenSecretFile);
   const stored = await openEventStorage(config, log, { clock, hasAccount });
   addNostrRelay(app, config, log, { storage: stored.storage });
   const origin = await app.listen({ host: "127.0.0.1", port: 0 });

@@ -11,7 +11,7 @@ import { plural, t } from "../../ui/language";
 import { Empty, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
 import { Failure } from "../../chain/useAction";
-import { Act, Omitted, Person, WithChat, Write, stateText, type ChatProps } from "./parts";
+import { Act, Omitted, Person, WithChat, Write, stateText, type ChatProps, Retention } from "./parts";
 import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
 import { deployedApps } from "../../chain/deployedApps";
@@ -106,6 +106,7 @@ function Conversation(props: ConversationProps) {
             : undefined
         }
       />
+      <Retention />
       <div class="row">
         <Act label={t("Invite to a game")} action={invite} />
         {team && <TeamLinks chat={chat} team={team} />}

@@ -8,7 +8,7 @@ import { Row, Section, Title } from "../../ui/parts";
 import { ActionForm } from "../../chain/useAction";
 import { remembered } from "../../account/remembered";
 import { chatName } from "../../account/chatAccount";
-import { Act, Person, WithChat, stateText, type ChatProps } from "./parts";
+import { Act, Person, WithChat, stateText, type ChatProps, Retention } from "./parts";
 import { currentChat, markRead, secrets, unread } from "./session";
 import { editTeam } from "./teamSheet";
 import { explained } from "./errorMessages";
@@ -23,6 +23,7 @@ export const FriendsPage = () => (
           <Requests />
           <Add chat={chat} />
           <Conversations />
+          <Retention />
           <Unreadable />
           <Blocked />
           <Export />
@@ -168,6 +169,11 @@ function Export() {
       }}
     >
       <summary>{t("Use another Nostr app")}</summary>
+      <p>
+        {t(
+          "Other apps can only read your messages. They cannot send or delete messages here. In an app that supports NIP-17 and NIP-42, enter your chat key and add the address below as a relay for private messages.",
+        )}
+      </p>
       <p>
         {t("Anyone with your chat key can read your messages and send messages as you. The key cannot move funds.")}
       </p>

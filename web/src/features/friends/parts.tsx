@@ -1,3 +1,4 @@
+import { CHAT_LIMITS } from "../../../../protocol/nostr/chat";
 import "./friends.css";
 import { signal, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
@@ -126,3 +127,10 @@ export function stateText(key: string): string {
     ? ""
     : { online: t("Online"), offline: t("Offline"), none: t("Has not added you yet") }[state];
 }
+
+/** Says how long the relay keeps messages. */
+export const Retention = () => (
+  <p class="muted">
+    {t("Messages are deleted after {days} days, or sooner if storage runs out.", { days: CHAT_LIMITS.days })}
+  </p>
+);
