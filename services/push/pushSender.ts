@@ -50,7 +50,7 @@ export interface Holder {
 export interface SenderDeps {
   readonly store: PushStore;
   readonly api: { account(index: number): Promise<Holder | undefined> };
-  /** The site's origin, which push services use to contact its operator. */
+  /** The URL at which push services can contact the site's operator. */
   readonly subject: string;
   /** The `push.hosts` setting. */
   readonly hosts: readonly string[];

@@ -23,6 +23,7 @@ import { SequencerFeed } from "../web/sequencerFeed";
 import { ClaimDelay } from "./claimDelay";
 import { DeadlineWatcher } from "./deadlineWatcher";
 import { invitationCalls } from "./invitationCalls";
+import { pushContact } from "./pushContact";
 import { PushMetrics } from "./pushMetrics";
 import { addPushRoutes } from "./pushRoutes";
 import { sendNotification, type Notification, type SenderDeps } from "./pushSender";
@@ -86,8 +87,7 @@ export async function startPush(
   try {
     const store = await PushStore.open(engine, generateVAPIDKeys(), new SecretBox(config.secretsKeyFile));
     await migrate(invitations, INVITATIONS_SCHEMA);
-    // Push services accept only an HTTPS origin as the contact.
-    const subject = config.origin?.startsWith("https:") ? config.origin : "https://site.invalid";
+    const subject = pushContact(config.origin);
     const api = new SequencerApi(config.sequencer, fetch);
     const { hosts } = config;
     const metrics = new PushMetrics(hosts);
