@@ -176,8 +176,10 @@ connect((table) => {
   last = view;
   document.documentElement.lang = table.language;
   setMuted(table.isMuted === true);
+  if (table.canPlay && view.moves === 0) results.fill(0);
   if (table.note !== null) results.set(table.note);
-  results[view.hole] = strokesOfHole(view) ?? 0;
+  // A replay can step back into a hole, and then jump past its end.
+  results[view.hole] = strokesOfHole(view) ?? results[view.hole] ?? 0;
   if (table.shares !== null) {
     const rounds = PARS.map((par, hole) => ({ par, attempts: results[hole] || PUTT.maxStrokes + 1 }));
     void table.summarize({ rounds, animationMs: view.path.length * TICK_MS + RESULT_MS });
