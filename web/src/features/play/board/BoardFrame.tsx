@@ -36,6 +36,8 @@ interface BoardFrameProps {
   readonly isFirstGame?: boolean;
   /** The position before `position`. It is sent first, in case the board has not displayed it yet. */
   readonly earlier?: Position | undefined;
+  /** All positions before `position`, for a board that keeps a scorecard. Those that it has missed are sent first. */
+  readonly past?: readonly Position[] | undefined;
   /** Each seat's name. */
   readonly names?: readonly string[];
   readonly play?: Play;
@@ -49,7 +51,7 @@ interface BoardFrameProps {
  * the board is loaded again and receives the current position, which includes the seat's secret note.
  */
 export function BoardFrame(props: BoardFrameProps) {
-  const { board, position, earlier, feed, names, play, isBot = false, isFirstGame, onSummary } = props;
+  const { board, position, earlier, past = [], feed, names, play, isBot = false, isFirstGame, onSummary } = props;
   const extras = {
     isMuted: isBot || isMuted.value,
     ...(names && { names }),
@@ -60,6 +62,8 @@ export function BoardFrame(props: BoardFrameProps) {
   const latest = useRef({ play, onSummary, extras });
   const hasEscaped = useSignal(false);
   const isLoaded = useSignal(false);
+  /** The number of `past` positions that the loaded board has received. */
+  const sent = useRef(0);
   const isPaused = useKeyboardNeeded();
   latest.current = { play, onSummary, extras };
   const downloaded = useSignal<{ readonly cid: string; readonly html: Blob } | undefined>(undefined);
@@ -70,6 +74,8 @@ export function BoardFrame(props: BoardFrameProps) {
   useLayoutEffect(() => {
     if (!canLoad || hasEscaped.value) return undefined;
     framed.current?.close();
+    isLoaded.value = false;
+    sent.current = 0;
     const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
     framed.current = frameBoard(frame as Frame, {
       url: `/boards/${board}${html ? "?loader" : ""}`,
@@ -92,13 +98,19 @@ export function BoardFrame(props: BoardFrameProps) {
     return () => frame.remove();
   }, [board, canLoad]);
   useLayoutEffect(() => () => framed.current?.close(), []);
+  // A frame that is still loading keeps only the last two positions.
+  const due = isLoaded.value ? past.length : 0;
+  useLayoutEffect(() => {
+    for (const missed of past.slice(sent.current, due)) framed.current?.show({ ...missed, ...extras });
+    sent.current = Math.max(sent.current, due);
+  }, [due]);
   useLayoutEffect(() => {
     if (earlier !== undefined) framed.current?.show({ ...earlier, ...extras });
   }, [board, canLoad, JSON.stringify(position)]);
   useLayoutEffect(() => {
     const shown = feed?.position ?? position;
     if (shown !== undefined) framed.current?.show({ ...shown, ...extras });
-  }, [board, canLoad, JSON.stringify([position, extras])]);
+  }, [board, canLoad, due, JSON.stringify([position, extras])]);
   return (
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
       {isDownloading && (

@@ -67,6 +67,8 @@ export function WatchRun(props: WatchProps) {
   }
   if (query.value === undefined) return <Pending of={query} />;
   const { score, isValid } = query.value;
+  const positionAt = (at: number) => positionsAt(history, at, { seat: null, seats: 1 }).position;
+  const past = history.slice(0, shown.value).flatMap((_, at) => positionAt(at) ?? []);
   const verdict = (
     <span class="verified">
       <Glyph name="verify" />
@@ -82,7 +84,8 @@ export function WatchRun(props: WatchProps) {
       record={undefined}
       result={null}
       back={`/play/${game.path}?day=${day}`}
-      position={positionsAt(history, shown.value, { seat: null, seats: 1 }).position}
+      position={positionAt(shown.value)}
+      past={past}
       status={isValid && verdict}
     >
       {history.length > 0 && (

@@ -44,6 +44,8 @@ interface StageProps {
   readonly board?: string;
   /** The table's position. In a real-time match, it supplies only the shares, because it is not a world. */
   readonly position: Position | undefined;
+  /** All positions before `position`. See `BoardFrame`. */
+  readonly past?: readonly Position[];
   /** The worlds of a real-time match. Without it, a real-time game has no board. */
   readonly feed?: BoardFeed | undefined;
   readonly play?: Play;
@@ -107,7 +109,7 @@ export function Stage(props: StageProps) {
               key={loads.value}
               names={players.map(({ name }) => name)}
               board={props.board ?? game.manifest.board.cid}
-              {...(isMatch ? { feed, isFirstGame } : (replayed.value ?? { position, isFirstGame }))}
+              {...(isMatch ? { feed, isFirstGame } : (replayed.value ?? { position, past: props.past, isFirstGame }))}
               onSummary={onSummary}
               {...(play && { play })}
             />
