@@ -182,6 +182,7 @@ describe("Web app: what a user has made is kept, and a page says what happened",
   });
 
   it("says that a free name must wait for the sponsor, and gets it afterwards", async () => {
+    await local.seed("people");
     const host = await newPage();
     const page = await newPage();
     await host.goto("/play/tic-tac-toe");
