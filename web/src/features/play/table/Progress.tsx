@@ -40,12 +40,13 @@ export function Progress(props: ProgressProps) {
   const reason = whyUncounted(readyNetwork(), props.result.seats, hasGuest(props.result));
   if (reason === "bot") return <BotProgress {...props} />;
   if (reason === "guest") return <GuestProgress {...props} />;
-  if (reason !== undefined)
+  if (reason !== undefined) {
     return (
       <p class="muted">
         {t("This game does not count toward ratings or quests, because one player had several seats.")}
       </p>
     );
+  }
   return <CountedProgress {...props} />;
 }
 
