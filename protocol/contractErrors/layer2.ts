@@ -60,4 +60,12 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   BatchNotFinal: ["the batch is not final and can still be challenged", "wait until its challenge period ends"],
   ForcedTransactionTooLong: ["the forced transaction exceeds 512 bytes", "split it into smaller transactions"],
   InsufficientL1QueueFee: ["the BNB sent is less than the L1 queue fee", "fetch the current fee and try again"],
+  L1QueueEntryMismatch: [
+    "the data does not match this L1 queue entry",
+    "use the data from the event that added the entry",
+  ],
+  FreezeTooEarly: ["layer 2 has not been stalled for long enough to be frozen", "try again later"],
+  NotTheLastFinal: ["this is not the last final batch", "fetch the proof again"],
+  NothingToWithdraw: ["there is no bond or fee to withdraw", "no action is needed"],
+  SiblingsLeft: ["the proof does not match the batch's state root", "fetch a new proof for this batch"],
 };

@@ -37,5 +37,9 @@ export const MESSAGE_ERRORS: ErrorCatalogue = {
     "keep more keys from the last elected set, even lost ones, or add fewer new keys",
   ],
   EpochNotNewer: ["the gateway has already rotated to this epoch or a later one", "no action is needed"],
-  RotationTooEarly: ["the gateway rotated its signer set too recently", "wait until the time shown in the error"],
+  RotationTooEarly: ["the gateway rotated its signer set too recently", "try again later"],
+  InvalidRecipient: ["the receiver is the zero address", "specify a receiver"],
+  InvalidAttribute: ["an attribute of the message is malformed", "correct the attribute"],
+  DuplicateAttribute: ["the message has the same attribute twice", "list each attribute once"],
+  UnsupportedAttribute: ["the gateway does not support an attribute of the message", "leave it out"],
 };

@@ -4,7 +4,7 @@ import type { ErrorCatalogue } from "./explanation";
 export const STAKING_ERRORS: ErrorCatalogue = {
   CoreNotOpen: [
     "core nodes are not open to everyone yet",
-    "they open once that many cellular nodes have been staked in total",
+    "they open once enough cellular nodes have been staked in total",
   ],
   NodeCapReached: [
     "the maximum number of nodes has been reached",
@@ -43,4 +43,15 @@ export const STAKING_ERRORS: ErrorCatalogue = {
     "the airdrop round does not have enough funds left",
     "it was funded with less than its total, so an account with the TREASURER role must call topUp",
   ],
+  UnknownTerm: ["the pool does not offer this lock period", "choose another lock period"],
+  PledgeAboveLimit: ["the amount exceeds the maximum for one stake", "split it into several stakes"],
+  NoEarlyExit: ["a stake with a lock period cannot be ended early", "withdraw it when the period ends"],
+  AlreadyLeft: ["the stake is already unstaking", "withdraw it when its cooldown ends"],
+  AlreadyWithdrawn: ["the stake has already been withdrawn", "no action is needed"],
+  WrongPledge: ["the BNB sent does not match the node's price", "send exactly the price"],
+  PrincipalGone: ["the node stake was already withdrawn, renewed or slashed", "no action is needed"],
+  NotIdle: ["the node has not been idle for long enough to be removed", "try again later"],
+  NotCore: ["only a core node can serve as collateral", "choose a core node"],
+  NodeStillBound: ["the operator's previous node is still collateral", "wait until it is released"],
+  NotBound: ["the operator has no node as collateral", "check the address"],
 };

@@ -64,4 +64,5 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
     "the creation code does not match the code that the factory expects",
     "build the sources that the factory was deployed from",
   ],
+  InvalidExchangeRecipient: ["the receiver is the zero address", "specify a receiver"],
 };

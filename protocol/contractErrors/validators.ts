@@ -18,7 +18,7 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   ZeroBond: ["the amount to bond is zero", "use an amount above 0"],
   ZeroShares: ["there is nothing to undelegate", "check the validator and the amount"],
   SharesExceeded: ["the amount exceeds the delegation", "undelegate less"],
-  StillUnbonding: ["the COS is still unbonding", "wait until the time shown in the error"],
+  StillUnbonding: ["the COS is still unbonding", "wait until the unbonding period has ended"],
   UnknownUnbonding: [
     "there is no unbonding request with this number, or it was already paid",
     "check the number",
@@ -35,7 +35,7 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   ReturnTooLate: ["the seven-day window for returning has passed", "the operator can now only be closed"],
   ProposalExpired: ["voting has ended", "the candidate can apply again"],
   ProposalOpen: ["a vote is already in progress", "validators can still vote in it"],
-  PublishedTooEarly: ["the last epoch was published too recently", "wait until the time shown in the error"],
+  PublishedTooEarly: ["the last epoch was published too recently", "try again later"],
   SetSizeOutOfRange: ["the signer set has too few or too many signers", "change the size of the active set"],
   AlreadySet: ["this value was set during the deployment and cannot be changed", "no action is needed"],
   WrongCaller: ["only the designated contract can call this function", "no role can call it instead"],
@@ -44,4 +44,7 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
     "publish a new signer set, and collect its signatures",
   ],
   TooFewOperators: ["there are too few operators to form a signer set", "more operators must register"],
+  NotRegistered: ["the account is not a registered validator, or has left", "check the address"],
+  WrongOperatorStatus: ["the validator's status does not allow this action", "check its status"],
+  LookupInFuture: ["voting power can only be read for a time in the past", "wait a moment and try again"],
 };

@@ -63,7 +63,7 @@ describe("node:* tasks (BNB staking)", () => {
       "Invalid --kind big. Expected one of: cellular, core.",
     );
     expect(await errorMessageOf(stake({ kind: "core" }))).to.contain(
-      "they open once that many cellular nodes have been staked",
+      "they open once enough cellular nodes have been staked",
     );
     const rewardsUntil = `${BigInt(await time.latest()) + 1_001n * DAY}`;
     expect(await errorMessageOf(stake({ kind: "cellular", rewardsUntil }))).to.contain(
