@@ -19,6 +19,7 @@ import { ACTIONS, actionNamed, callOf, callText } from "../../web/src/features/g
 import { FIELDS, parseFields } from "../../web/src/features/governance/fields";
 import { propose, readProposal, stepsOf, vote, weightOf } from "../../web/src/features/governance/governor";
 import { PARAMETERS } from "../../web/src/features/governance/parameters";
+import { requirePossible, revertOf } from "../../web/src/features/governance/simulation";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { codeOf } from "../support/failures";
 import { writeDeploymentFile } from "../support/deploymentFile";
@@ -102,6 +103,28 @@ describe("Web app: governance (with indexer and keeper)", () => {
   const call = (name: string, ...values: unknown[]): ProposalCall => callOf(scene.site, actionNamed(name)!, values);
   const due = async (account: string) =>
     (await scene.settle().then(() => scene.indexer.get<DueVotes>(`/voters/${account}`))).due;
+
+  it("rejects a call that can never succeed, but not one that an earlier action or a later state may allow", async () => {
+    const { server } = scene.site;
+    const impossible = {
+      RevenueNotWhole: call("GameRegistry.setShares", 5_000, 3_000, 1_000),
+      FeeOutOfRange: call("Marketplace.setFee", 1_001),
+      NodeShareOutOfRange: call("RevenueSplitter.setNodeShare", 10_001),
+      UnknownPhase: call("ReleaseSchedule.setPhase", 7, 1),
+    };
+    const valid = call("Marketplace.setFee", 100);
+    for (const [error, invalid] of Object.entries(impossible)) {
+      expect(await codeOf(requirePossible(server, [valid, invalid]))).to.equal(error);
+    }
+    const tooEarly = {
+      ERC20InsufficientBalance: call("StakeGovernor.grant", STRANGER, cos(1e12), 0, "A game"),
+      BudgetExceeded: call("ReleaseSchedule.setPhase", 6, cos(1e12)),
+    };
+    for (const [error, failing] of Object.entries(tooEarly)) {
+      expect((await revertOf(server, failing))?.code).to.equal(error);
+      await requirePossible(server, [failing]);
+    }
+  });
 
   it("has a description and form fields for every function that governance can call, and reads each parameter's value", async () => {
     const roles = ROLES.filter(({ id }) => Object.values(HANDOVERS).some((role) => role === id));

@@ -1,6 +1,7 @@
 import { signal, useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { RELEASE_SCHEDULE } from "../../../../protocol/abi/releaseSchedule";
 import type { ProposalCall } from "../../../../protocol/apps/governance/proposal";
 import { requireAccount } from "../../account/connectedAccount";
 import { timeOf } from "../../chain/chain";
@@ -11,12 +12,13 @@ import { StatementField } from "../../ui/StatementField";
 import { SelectField, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Section } from "../../ui/parts";
-import { ifValid } from "../../ui/text";
+import { ifValid, amountText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { ACTIONS, actionNamed, type ActionName, callOf, sentenceOf, type Action } from "./actions";
 import { FIELDS, parseFields } from "./fields";
 import { governanceOf, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, type SiteProps } from "./parts";
+import { requirePossible } from "./simulation";
 
 /**
  * Maximum combined length of a proposal's title and description. It leaves room for the proposal's calls, even if the
@@ -29,12 +31,24 @@ const MAX_CHARACTERS = 4_000;
  * one, and further parameters prefill that action's arguments.
  */
 const GRANT: ActionName = "StakeGovernor.grant";
+const SET_PHASE: ActionName = "ReleaseSchedule.setPhase";
 
 export const ProposePage = () => <GovernFrame title={t("Create proposal")} back="/govern" Content={Composer} />;
 
+/** Rejects a phase that alone exceeds the issuance budget. A smaller one may fit after other phases are lowered. */
+async function requireWithinBudget(site: Site, amount: bigint): Promise<void> {
+  const budget = await site.constant(site.contract("ReleaseSchedule", RELEASE_SCHEDULE), "BUDGET");
+  if (amount <= budget) return;
+  const message = t("A phase cannot release more than the whole budget of {budget}.", {
+    budget: amountText(budget, site.cos),
+  });
+  throw new UserFacingError("BAD_VALUE", message);
+}
+
 /**
  * Returns the draft's calls with one more appended.
- * @throws UserFacingError if the governor is not authorized to make the call, or if the proposal already contains it.
+ * @throws UserFacingError if the governor is not authorized to make the call, if the proposal already contains it, or
+ * if it can never succeed.
  */
 async function withCall(
   site: Site,
@@ -51,6 +65,8 @@ async function withCall(
   if (calls.some(({ to, data }) => to + data === call.to + call.data)) {
     throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this action."));
   }
+  await requirePossible(site.server, [call]);
+  if (action.name === SET_PHASE) await requireWithinBudget(site, values[1] as bigint);
   return [...calls, call];
 }
 
@@ -86,6 +102,7 @@ function Composer({ site }: SiteProps) {
         }),
       );
     }
+    await requirePossible(site.server, draft.value);
     // Append the date, so that resubmitting a defeated proposal produces a different proposal ID.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
     route(pathOf(await propose(await requireAccount(), draft.value, `${text.trim()}\n${day}`)));

@@ -1,13 +1,10 @@
-import { dynamicCode } from "../../ui/userFacingError";
 import "./govern.css";
 import type { ComponentType } from "preact";
-import type { Simulation } from "../../../../protocol/apps/governance/governanceApi";
 import type { ProposalCall, ProposalState } from "../../../../protocol/apps/governance/proposal";
 import type { VotingPower } from "../../../../sdk/governance/governanceTypes";
-import { ask } from "../../../../sdk/site/server";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
-import { Reverted } from "../../chain/reverted";
+import type { Reverted } from "../../chain/reverted";
 import type { Site } from "../../chain/site";
 import { accountText } from "../../account/knownNames";
 import { explain } from "../../chain/explain";
@@ -18,6 +15,7 @@ import { amountText } from "../../ui/text";
 import { callText } from "./actions";
 import { CHOICE_NAMES, UNREADABLE } from "./governor";
 import { appLinks } from "../../chain/deployedApps";
+import { isPermanent, revertOf } from "./simulation";
 
 export interface SiteProps {
   readonly site: Site;
@@ -87,23 +85,22 @@ export const Calls = ({ calls, ...props }: CallsProps) => (
   </ol>
 );
 
-/**
- * The most recently queued simulation request. Requests are sent one at a time, because the indexer allows each client
- * only a few pending simulations.
- */
-let lastSimulation: Promise<unknown> = Promise.resolve();
+/** Says why a call has failed in a simulation, and whether it can still succeed. */
+async function failureText(reverted: Reverted): Promise<string> {
+  // Only a grant transfers tokens from the governor, and nobody can act on the catalogue's advice to its "account".
+  const isUnfunded = reverted.code === "ERC20InsufficientBalance";
+  const reason = isUnfunded ? t("The grant exceeds the governance budget.") : await explain(reverted);
+  return isPermanent(reverted)
+    ? t("This action can never succeed, so the proposal cannot be executed. {reason}", { reason })
+    : t("This action would fail now. {reason} An earlier action or a later change may still let it succeed.", {
+        reason,
+      });
+}
 
-async function simulationText(site: Site, { to, data }: ProposalCall) {
-  const asking = lastSimulation.then(() =>
-    ask<Simulation>(site.server, `/api/governor/simulation?to=${to}&data=${data}`),
-  );
-  lastSimulation = asking.catch(() => undefined);
-  const { succeeds, error } = await asking;
-  if (succeeds) return { succeeds, text: t("Simulation passed (this action alone, on the current state).") };
-  return {
-    succeeds,
-    text: `${t("Simulation failed (this action alone, on the current state).")} ${await explain(new Reverted(error === undefined ? undefined : dynamicCode(error)))}`,
-  };
+async function simulationText(site: Site, call: ProposalCall) {
+  const reverted = await revertOf(site.server, call);
+  if (reverted !== undefined) return { succeeds: false, text: await failureText(reverted) };
+  return { succeeds: true, text: t("Simulation passed (this action alone, on the current state).") };
 }
 
 function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonly call: ProposalCall }) {
