@@ -47,6 +47,10 @@ describe("Web app: governance", () => {
     await see(region(page, "Marketplace fee"), "2.5%");
     await audit(page, "govern-parameters");
     await link(region(page, "Marketplace fee"), "Propose").click();
+    await page.getByLabel("Fee in %").fill("11");
+    await button(page, "Add action").click();
+    await see(page, "The marketplace fee cannot exceed 10%");
+    expect(await button(page, "Propose").count()).to.equal(0);
     await page.getByLabel("Fee in %").fill("1.5");
     await button(page, "Add action").click();
     await page.getByText("Add another action").click();
@@ -70,6 +74,9 @@ describe("Web app: governance", () => {
     validator.reset();
     await mined(governor!.connect(validator).castVote(id, 0, AMPLE_GAS));
     await region(page, "Your vote").getByText("The validator voted “Against”").waitFor(SLOW);
+    await region(page, "Votes")
+      .getByText(/: Against$/)
+      .waitFor(SLOW);
     await page.locator("header .count").waitFor(SLOW);
     await page.getByRole("link", { name: /^Inbox/ }).click();
     await page.getByRole("link", { name: "1 proposal needs your vote" }).waitFor();
@@ -78,6 +85,10 @@ describe("Web app: governance", () => {
     await audit(page, "govern-ballot");
     await act(button(page, "For"));
     await see(page, "You voted “For”.");
+    await see(region(page, "Votes"), "Quorum: 10,000 COS");
+    await region(page, "Votes")
+      .getByText(/: For$/)
+      .waitFor(SLOW);
     expect([...(await governor!.proposalVotes(id))]).to.deep.equal([parseEther("8000"), parseEther("10000"), 0n]);
 
     await passSeconds(rules.votingPeriodSeconds + rules.extensionSeconds);

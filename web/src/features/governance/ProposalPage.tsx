@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { useCallback } from "preact/hooks";
 import { isEvent } from "../../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
 import {
@@ -15,28 +16,32 @@ import { Send } from "../../account/Positions";
 import type { Site } from "../../chain/site";
 import { accountText } from "../../account/knownNames";
 import { NoSuchPage } from "../../ui/NoSuchPage";
-import { MINUTE_MS, SOON_MS } from "../../chain/queries";
+import { MINUTE_MS, SOON_MS, useCachedQuery } from "../../chain/queries";
 import { Terms, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { NextPage, usePageQuery } from "../../ui/lists";
 import { Age, Empty, Pending, Row, Section } from "../../ui/parts";
 import { amountText, durationText, momentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
-import { CHOICE_NAMES, UNREADABLE, readProposal, stepsOf, vote, weightOf, type Proposal } from "./governor";
+import { CHOICE_NAMES, UNREADABLE, readProposal, stepsOf, vote, weightOf, type Proposal, votesOf } from "./governor";
 import { Calls, GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
 import { LongText } from "../../ui/longText";
 
 type Props = SiteProps & { readonly proposal: Proposal };
 
 const CHOICES: readonly Support[] = ["for", "against", "abstain"];
+/** Polling interval for the vote totals, which take one request. */
+const TALLY_MS = 15_000;
 
 /**
  * Page for one governance proposal. It shows what the proposal's calls do first, followed by the proposer's unverified
  * description.
  */
 export function ProposalPage({ id }: { readonly id: string }) {
+  // A new component in each render would be mounted again, and lose a vote in progress.
+  const Content = useCallback(({ site }: SiteProps) => <Details site={site} id={id} />, [id]);
   if (!/^\d{1,78}$/.test(id)) return <NoSuchPage />;
-  return <GovernFrame title={t("Proposal")} back="/govern" Content={({ site }) => <Details site={site} id={id} />} />;
+  return <GovernFrame title={t("Proposal")} back="/govern" Content={Content} />;
 }
 
 async function readView(site: Site, id: string, account: string | undefined) {
@@ -177,9 +182,33 @@ function Ballot({ site, proposal, weight }: Props & { readonly weight: VotingPow
   );
 }
 
-function Tally({ site, proposal: { id, votes, rules } }: Props) {
-  const path = `/api/events${usePageQuery() || "?limit=25"}&subject=proposal:${id}`;
-  const events = useGoverned(site, path, () => ask<Page<IndexedEvent>>(site.server, path)).value;
+/**
+ * Returns a proposal's vote totals. The change stream reports a vote only once the indexer has read its final block, so
+ * the chain is also polled while voting is open.
+ */
+function useVotes({ site, proposal }: Props): readonly bigint[] {
+  const { id, state } = proposal;
+  const everyMs = () => (state === "active" ? TALLY_MS : undefined);
+  const polled = useGoverned(site, `votes ${id} ${state}`, () => votesOf(site, proposal), everyMs);
+  return polled.value ?? proposal.votes;
+}
+
+/** Fetches a page of a proposal's events, and fetches it again whenever the totals change. */
+function useVoteList({ site, proposal }: Props, votes: readonly bigint[]): Page<IndexedEvent> | undefined {
+  const path = `/api/events${usePageQuery() || "?limit=25"}&subject=proposal:${proposal.id}`;
+  const { value } = useCachedQuery(`${path} ${votes.join()}`, () => ask<Page<IndexedEvent>>(site.server, path), {
+    topics: [site.contracts.StakeGovernor],
+    everyMs: () => (proposal.state === "active" ? MINUTE_MS : undefined),
+    keepsLast: true,
+  });
+  return value;
+}
+
+function Tally(props: Props) {
+  const { site } = props;
+  const { rules } = props.proposal;
+  const votes = useVotes(props);
+  const events = useVoteList(props, votes);
   const cos = (amount: unknown): string => amountText(BigInt(`${amount}`), site.cos);
   const [, inFavour = 0n, abstain = 0n] = votes;
   const quorum = t("Quorum: {amount} of {quorum}, counting For and Abstain votes.", {

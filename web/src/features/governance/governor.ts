@@ -28,6 +28,12 @@ export const pathOf = ({ id }: Key): string => `/govern/${id}`;
 
 export const stateOf = (site: Site, { id }: Key): Promise<ProposalState> => governanceOf(site).state(BigInt(id));
 
+/** Reads a proposal's vote totals, in the order of `SUPPORTS`. */
+export async function votesOf(site: Site, { id }: Key): Promise<readonly bigint[]> {
+  const { votes } = await governanceOf(site).status(BigInt(id));
+  return SUPPORTS.map((choice) => votes[choice]);
+}
+
 /** A proposal's on-chain state. Times are Unix seconds. */
 export interface Proposal extends Key, Omit<ProposalStatus, "votes"> {
   readonly now: bigint;
