@@ -303,6 +303,8 @@ describe("Web app: explorer", () => {
       [item]: /^Item 1 of/,
       [ZeroHash]: /^No result found/,
       rollupvault: /^RollupVault on Home/,
+      [settled.transaction.slice(2).toUpperCase()]: /^Transaction on/,
+      [await home.account(ACCOUNTS.operators).getAddress()]: /^Validator/,
       [player]: /^Address/,
     };
     for (const [text, name] of Object.entries(cases)) {
@@ -317,6 +319,11 @@ describe("Web app: explorer", () => {
     await page.getByRole("heading", { name: /^Balance \d+ on layer 2/ }).waitFor();
     await page.goto(`/explorer/tables/${settled.args.session}`);
     await see(page, /^Table \d+ was opened/);
+    const { sent, delivered } = await (await page.request.get(`/api/messages/${arrived}`)).json();
+    for (const { transaction } of [sent, delivered]) {
+      await page.goto(`/explorer/transactions/${transaction}`);
+      await region(page, "Messages").locator(`a[href$="${arrived}"]`).waitFor();
+    }
     await page.goto(`/explorer/messages/${ZeroHash}`);
     await see(page, "No message found");
     expect((await page.goto("/explorer/nothing"))?.status()).to.equal(404);

@@ -11,6 +11,7 @@ import { hasFailed, partsOfId } from "../../../../protocol/api/indexedMessage";
 import { laneId, sortable, type LaneEnd } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
 import { paged, type Indexer, type Paging } from "../../route";
+import { messageRangesOf } from "./messageRanges";
 
 const HOURS = 24;
 
@@ -59,20 +60,36 @@ function statusOf({
   return hasFailed(delivered, seq) ? "failed" : "executed";
 }
 
+interface MessageFilter {
+  readonly lane?: string | undefined;
+  readonly address?: string | undefined;
+  readonly transaction?: string | undefined;
+}
+
+/** Returns the SQL condition for a filter, followed by `page`, and the values of the filter's parameters. */
+async function conditionOf(
+  store: IndexerStore,
+  { lane, address, transaction }: MessageFilter,
+  page: string,
+): Promise<readonly [where: string, ...values: (string | number)[]]> {
+  if (lane !== undefined) return [`lane = ? and ${page}`, lane];
+  if (address !== undefined) {
+    const name = "MessageSent" satisfies EventName<GatewayAbi>;
+    const keys = `select key from indexer_subjects where subject = ? and name = '${name}' and ${page}`;
+    return [`key in (${keys}) order by key desc`, address];
+  }
+  if (transaction === undefined) return [page];
+  const ranges = await messageRangesOf(store, transaction);
+  const anyRange = ranges.map(() => "(lane = ? and seq between ? and ?)").join(" or ") || "1 = 0";
+  return [`(${anyRange}) and ${page}`, ...ranges.flatMap((range) => [range.lane, range.first, range.last])];
+}
+
 /** Lists the messages of an address, of a lane, or all, newest first. */
 export async function messagesOf(
   store: IndexerStore,
-  {
-    lane,
-    address,
-    before = "~",
-    limit,
-  }: Paging & { readonly lane?: string | undefined; readonly address?: string | undefined },
+  { before = "~", limit, ...filter }: Paging & MessageFilter,
 ): Promise<Page<IndexedMessage>> {
-  const page = `key < ? order by key desc limit ${limit + 1}`;
-  const ofAddress = `key in (select key from indexer_subjects where subject = ? and name = '${"MessageSent" satisfies EventName<GatewayAbi>}' and ${page}) order by key desc`;
-  const [where, ...values] =
-    address !== undefined ? [ofAddress, address] : lane !== undefined ? [`lane = ? and ${page}`, lane] : [page];
+  const [where, ...values] = await conditionOf(store, filter, `key < ? order by key desc limit ${limit + 1}`);
   const found = await store.query<MessageRow>(`select ${COLUMNS} from indexer_messages m where ${where}`, [
     ...values,
     before,

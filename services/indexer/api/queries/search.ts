@@ -35,17 +35,35 @@ async function addressesFrom({ store }: Indexer, start: string): Promise<Match[]
 }
 
 /**
+ * Returns the ways to read a search text. An address or a hash may lack `0x` and may contain spaces. Without `0x`, its
+ * digits may also be a number or a name.
+ */
+export function readingsOf(given: string): readonly string[] {
+  const compact = given.replace(/\s/g, "").toLowerCase();
+  if (/^0x[0-9a-f]+$/.test(compact)) return [compact];
+  const isWhole = /^([0-9a-f]{40}|[0-9a-f]{64})$/.test(compact);
+  const isPrefix = /^[0-9a-f]{6,39}$/.test(compact) && /[a-f]/.test(compact);
+  return isWhole || isPrefix ? [given, `0x${compact}`] : [given];
+}
+
+/**
  * Finds everything that a search text may refer to. The text can be an address or its prefix, a hash, a number, or the
  * name of an account, token or contract.
  */
 export async function search(indexer: Indexer, given: string): Promise<Match[]> {
+  const found: Match[] = [];
+  for (const reading of readingsOf(given)) found.push(...(await matchesOf(indexer, reading)));
+  return found.slice(0, MAX_MATCHES);
+}
+
+async function matchesOf(indexer: Indexer, given: string): Promise<Match[]> {
   const { store, chains } = indexer;
   const text = given.toLowerCase();
   // A table's link ends with the table's leaf index and a suffix.
   const [, table] = /^(?:.*\/table\/)?(\d+)-\w+$/.exec(text) ?? [];
-  if (table !== undefined) return (await search(indexer, table)).filter(({ kind }) => kind === "tables");
+  if (table !== undefined) return (await matchesOf(indexer, table)).filter(({ kind }) => kind === "tables");
   const [, word = "", number] = /^(batch|table|message|game|item) +#?(\d+)$/.exec(text) ?? [];
-  if (number !== undefined) return (await search(indexer, number)).filter(({ kind }) => kind === KINDS[word]);
+  if (number !== undefined) return (await matchesOf(indexer, number)).filter(({ kind }) => kind === KINDS[word]);
   if (/^0x[0-9a-f]{4,39}$/.test(text)) return addressesFrom(indexer, text);
   if (/^0x[0-9a-f]{40}$/.test(text)) return [{ kind: "addresses", id: text, label: "Address" }];
   const found: Match[] = [];
@@ -97,5 +115,5 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
   }
   // Anyone can register a name that matches a token or contract, so the applications' results come last.
   for (const app of APPS) found.push(...((await app.search?.(indexer, given)) ?? []));
-  return found.slice(0, MAX_MATCHES);
+  return found;
 }

@@ -34,10 +34,10 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     path: "/messages",
     summary: "List cross-chain messages from finalized blocks, newest first",
     cost: "stored",
-    input: { lane: lane.optional(), address: address.optional(), ...PAGING },
+    input: { lane: lane.optional(), address: address.optional(), transaction: hash.optional(), ...PAGING },
     output: api.pageOf(api.messageSchema),
     handler({ store }, query) {
-      requireOne({ lane: query.lane, address: query.address });
+      requireOne({ lane: query.lane, address: query.address, transaction: query.transaction });
       return messagesOf(store, query);
     },
   }),

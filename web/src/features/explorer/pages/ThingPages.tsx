@@ -11,7 +11,9 @@ import type {
   Match,
   Page,
   Supply,
+  Validators,
 } from "../../../../../protocol/api/indexerApi";
+import { ask } from "../../../../../sdk/site/server";
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Events, Values } from "../Events";
 import { COS, chainName, humanize, nativeTokenOn, roundedAmountOf } from "../format";
@@ -57,8 +59,20 @@ function Results({ matches, text }: { readonly matches: readonly Match[]; readon
   );
 }
 
+/** Returns the title for an account that is neither a token nor one of the network's contracts. */
+function accountTitle(id: string, validators: Validators["validators"] = []): string {
+  const name = knownName(id);
+  if (validators.some(({ operator }) => operator === id)) {
+    return name === undefined ? t("Validator") : t("Validator {name}", { name });
+  }
+  if (validators.some(({ signer }) => signer === id)) return t("A validator’s signing key");
+  return name ?? t("Address");
+}
+
 export function AddressPage({ id }: WithId) {
   const { chains, tokens, nameOf, tokenOf } = useKnown();
+  const validators = useCachedQuery("validator list", () => ask<Validators>(server, "/api/validators")).value
+    ?.validators;
   if (!/^0x[0-9a-f]{40}$/.test(id)) return <NotKnown what={t("address")} />;
   const names = chains.flatMap(({ chainId, contracts }) =>
     Object.keys(contracts)
@@ -70,7 +84,7 @@ export function AddressPage({ id }: WithId) {
     <>
       <Title
         text={
-          names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : (knownName(id) ?? t("Address")))
+          names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : accountTitle(id, validators))
         }
         id={id}
       />
@@ -190,6 +204,7 @@ export function TransactionPage({ id }: WithId) {
                 })}
               </p>
             )}
+            {event.chainId !== 0 && <Messages filter={`?transaction=${id}`} isOptional />}
             <Events title={t("Events")} filter={`transaction=${id}`} isWhole />
           </>
         )
