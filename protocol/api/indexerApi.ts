@@ -327,6 +327,8 @@ export const conditionSchema = z.object({
   level: z.enum(["halted", "late", "low", "notice"]),
   code: z.string(),
   what: z.string(),
+  template: z.string().optional().describe("`what` with placeholders such as `{chain}`, for translation."),
+  values: z.record(z.string(), z.string()).optional().describe("The value of each placeholder in `template`."),
   since: time.optional(),
   meaning: z.string().describe("The impact on users' funds."),
 });

@@ -4,8 +4,10 @@ import { ContractAbi } from "../../../protocol/contractAbi";
 import type { IndexedBatch, IndexedLane } from "../../../protocol/api/indexerApi";
 import { conditionsOf, type Overview } from "../../../services/indexer/api/queries/conditions";
 import { csvOf } from "../../../services/indexer/api/csv";
+import { readingsOf } from "../../../services/indexer/api/queries/search";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { decodeAnyLog } from "../../../services/indexer/chains/decodeLog";
+import { t } from "../../../web/src/ui/language";
 
 describe("Indexer: decodeAnyLog", () => {
   let count = 0;
@@ -126,6 +128,30 @@ describe("Indexer: conditionsOf (operational warnings)", () => {
       const found = conditionsOf({ ...well, ...change });
       expect(found.map(({ code }) => code).join()).to.equal(codes);
       expect(found.map(({ since }) => since)).to.deep.equal(found.map(() => long));
+      for (const { what, template = "", values = {} } of found) {
+        expect(template.match(/(?<=\{)\w+/g) ?? []).to.have.members(Object.keys(values));
+        expect(t(template, values)).to.equal(what);
+      }
     });
   }
+});
+
+describe("Indexer: readingsOf (search texts)", () => {
+  const hash = id("a transaction");
+
+  it("reads a hash or an address that lacks 0x, or has spaces or capitals", () => {
+    for (const wanted of [hash, hash.slice(0, 42), ZeroHash]) {
+      const digits = wanted.slice(2);
+      for (const typed of [digits, digits.toUpperCase(), wanted.toUpperCase(), digits.replace(/.{8}/g, "$& ")]) {
+        expect(readingsOf(typed), typed).to.include(wanted);
+      }
+    }
+  });
+
+  it("still reads hexadecimal digits as a number or a name, and a short number as nothing else", () => {
+    expect(readingsOf("1".repeat(64))).to.include("1".repeat(64));
+    expect(readingsOf("decade")).to.deep.equal(["decade", "0xdecade"]);
+    expect(readingsOf("123456")).to.deep.equal(["123456"]);
+    expect(readingsOf("batch 7")).to.deep.equal(["batch 7"]);
+  });
 });

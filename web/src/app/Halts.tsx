@@ -24,7 +24,7 @@ function FirstHalt() {
   if (first === undefined) return null;
   return (
     <aside class="halt" aria-label={t("Halted")}>
-      <strong lang="en">{first.what}.</strong> {t(first.meaning)}{" "}
+      <strong>{t("{what}.", { what: t(first.template ?? first.what, first.values) })}</strong> {t(first.meaning)}{" "}
       {first.since !== undefined && t("Since {time}.", { time: momentText(first.since) })}{" "}
       {failure !== undefined && t("Last checked {time}.", { time: momentText(at) })}{" "}
       <a href="/explorer/operations">{more.length > 0 ? t("{count} more", { count: more.length }) : t("Details")}</a>

@@ -16,10 +16,10 @@ export function OperationsPage() {
             {conditions.every(({ level }) => level === "notice") && (
               <p class="lead">{t("All systems are operational.")}</p>
             )}
-            {conditions.map(({ level, what, since, meaning }) => (
+            {conditions.map(({ level, what, template = what, values, since, meaning }) => (
               <div class="card">
                 <h2>
-                  <Status word={level} /> <span lang="en">{what}</span>
+                  <Status word={level} /> {t(template, values)}
                 </h2>
                 <p>
                   {since !== undefined && `${t("Since {time}.", { time: momentText(since) })} `}
