@@ -36,6 +36,20 @@ describe("Web app: event descriptions in the explorer", () => {
     expect(wrong).to.deep.equal([]);
   });
 
+  it("names the amount of every event that has one", () => {
+    const tables = [SENTENCES, ...appExtensions().map((each) => each.sentences)];
+    const vague: string[] = [];
+    for (const [contract, { abi }] of Object.entries(CONTRACTS)) {
+      abi.dynamic.forEachEvent(({ name, inputs }) => {
+        const hasAmount = inputs.some((input) => /^(amounts?|total|shares)$/.test(input.name));
+        const sentence = findSentence(tables, { contract, name, args: {} }) ?? "";
+        if (hasAmount && !/_(cos|coin|token|asset|items|itemList|bond)\}/.test(sentence)) vague.push(name);
+      });
+    }
+    // The event of a fast withdrawal does not say which asset was paid.
+    expect(vague).to.deep.equal(["ExitFilled"]);
+  });
+
   it("picks an event's description by its arguments, such as a burn for a Transfer to the zero address", () => {
     const account = `0x${"11".repeat(20)}`;
     for (const [name, args, key] of [
@@ -50,6 +64,13 @@ describe("Web app: event descriptions in the explorer", () => {
       ["DepositsStoppedSet", { stopped: false }, "DepositsStoppedSet:off"],
       ["LanePauseSet", { paused: false }, "LanePauseSet:off"],
       ["SequencerSet", { admitted: false }, "SequencerSet:off"],
+      ["ItemOffer", { amount: "0", price: "0", until: "0" }, "ItemOffer:removal"],
+      ["ItemOffer", { amount: "2", price: "5", until: "0" }, "ItemOffer"],
+      ["OrderFilled", { side: "0", amount: "1" }, "OrderFilled"],
+      ["OrderFilled", { side: "1", amount: "1" }, "OrderFilled:bid"],
+      ["NodePledged", { kind: "1" }, "NodePledged:core"],
+      ["TokenAllowed", { allowed: false }, "TokenAllowed:off"],
+      ["ApprovalForAll", { approved: false }, "ApprovalForAll:off"],
       ["Refunded", { to: ZERO_ADDRESS }, "Refunded"],
     ] as const) {
       expect(findSentence([SENTENCES], { contract: "Any", name, args }), key)

@@ -22,8 +22,8 @@ export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
     ParcelClaimed: "{holder} claimed the parcel at {x}, {y}",
     ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
-    CreationPriced: "{creator} priced a creation at {price_cos}",
-    CreationBought: "{buyer} bought a creation for {price_cos}",
+    CreationPriced: "{creator} priced {itemId_item} at {price_cos}",
+    CreationBought: "{buyer} bought {itemId_item} for {price_cos}",
     FilePinned: "{account} uploaded a file",
     "FilePinned:removal": "{account} removed a file",
     Complained: "{plaintiff} filed complaint {complaintId}",
