@@ -18,7 +18,8 @@ describe("Web app: explainRevert", () => {
     expect(explainRevert(new Reverted("EnforcedPause"), CONTRACT_ERRORS)).to.equal("已暂停。请重试。");
   });
 
-  it("shows the error's name if the catalog has no entry for it", () => {
-    expect(explainRevert(new Reverted("StringTooLong"), CONTRACT_ERRORS)).to.contain("StringTooLong");
+  it("shows the same sentence for an error without an explanation as for one without a name", () => {
+    const text = explainRevert(new Reverted("InvalidShortString"), CONTRACT_ERRORS);
+    expect(text).to.equal(new Reverted(undefined).message).and.not.contain("InvalidShortString");
   });
 });

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { CONTRACT_ERRORS } from "../../../protocol/allContractErrors";
 import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
+import { CHINESE_ERRORS } from "../../../web/src/chain/chineseErrors";
 import { plural, rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";
 import { SOURCES, findTexts } from "../../support/web/texts";
@@ -17,7 +18,8 @@ describe("Web app: translations", () => {
   );
   const translationsIn = (file: string) =>
     Object.entries(JSON.parse(readFileSync(join(SOURCES, file), "utf8")) as Record<string, string>);
-  const chinese = catalogues.flatMap(translationsIn);
+  const chinese = [...catalogues.flatMap(translationsIn), ...Object.entries(CHINESE_ERRORS)];
+  const errorClauses = Object.values(CONTRACT_ERRORS).flatMap(([means, remedy]) => [means, remedy]);
   let texts: ReturnType<typeof findTexts>;
   before(() => {
     texts = findTexts();
@@ -28,21 +30,25 @@ describe("Web app: translations", () => {
     const { marked, bare } = texts;
     const used = new Set([
       ...marked.map(([, text]) => text),
-      ...Object.values(CONDITIONS).map(([, meaning]) => meaning),
+      ...Object.values(CONDITIONS).flatMap(([, meaning, template]) => [meaning, template]),
+      ...errorClauses,
     ]);
     const ids = chinese.map(([id]) => id);
     expect(
       [...used].filter((text) => !ids.includes(text)),
       "missing",
     ).to.deep.equal([]);
-    // Only the contract errors that players are likely to meet are translated.
-    const optional = Object.values(CONTRACT_ERRORS).flatMap(([means, remedy]) => [means, remedy]);
     expect(
-      ids.filter((id, at) => !(used.has(id) || optional.includes(id)) || ids.indexOf(id) !== at),
+      ids.filter((id, at) => !used.has(id) || ids.indexOf(id) !== at),
       "unused or twice",
     ).to.deep.equal([]);
     expect(chinese.filter(([id, text]) => placeholdersOf(id) !== placeholdersOf(text))).to.deep.equal([]);
     expect(bare.filter(([file]) => !file.endsWith("ComponentsPage.tsx"))).to.deep.equal([]);
+  });
+
+  it("loads a translation on demand only if nothing but a contract error uses it", () => {
+    const early = texts.marked.filter(([, text]) => Object.hasOwn(CHINESE_ERRORS, text));
+    expect(early).to.deep.equal([]);
   });
 
   it("keeps a text's translation in an optional application's folder exactly when only that application uses the text", () => {

@@ -3,18 +3,13 @@ import { t } from "../ui/language";
 import { UserFacingError, dynamicCode, type UserFacingErrorCode } from "../ui/userFacingError";
 
 /**
- * Thrown when a contract call reverts. Its message contains only the name of the contract's error. To show it to the
- * user, pass it to `explain`, which loads the error's explanation.
+ * Thrown when a contract call reverts. Its code is the name of the contract's error, and its message gives no cause. To
+ * show it to the user, pass it to `explain`, which loads the error's explanation.
  */
 export class Reverted extends UserFacingError {
   /** @param name The name of the contract's error, or undefined if no known ABI defines it. */
   constructor(name: UserFacingErrorCode | undefined) {
-    super(
-      name ?? "REVERTED",
-      name
-        ? t("The contract rejected this transaction ({name}).", { name })
-        : t("The contract rejected this transaction."),
-    );
+    super(name ?? "REVERTED", t("The contract rejected this transaction, and the app cannot tell why."));
   }
 }
 

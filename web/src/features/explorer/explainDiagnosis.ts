@@ -61,7 +61,12 @@ function explainWaiting({ waiting, cause }: Diagnosis, hasFailed: boolean, nameO
 function explainRevert({ selector, error }: Extract<Failure, { code: "REVERTED" }>): Paragraph {
   const quote = error === undefined ? selector : `${error.name}(${error.args})`;
   if (quote === undefined) return { text: t("In a simulation, the recipient reverts without a reason.") };
-  if (error?.meaning === undefined) return { text: t("In a simulation, the recipient reverts with:"), quote };
+  if (error?.meaning === undefined) {
+    return {
+      text: t("In a simulation, the recipient reverts with an error that only its developer can explain:"),
+      quote,
+    };
+  }
   return { text: t("In a simulation, the recipient reverts, because {reason}:", { reason: t(error.meaning) }), quote };
 }
 

@@ -2,9 +2,10 @@ import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Diagnosis } from "../../../../../protocol/api/indexedDiagnosis";
 import type { WholeMessage } from "../../../../../protocol/api/indexerApi";
+import { loadErrorTranslations } from "../../../chain/explain";
 import { Lazy } from "../../../ui/Lazy";
 import { readyNetwork } from "../../../chain/networkState";
-import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
+import { MINUTE_MS, SOON_MS, useApi, useCachedQuery } from "../../../chain/queries";
 import { explainDiagnosis } from "../explainDiagnosis";
 import { amountOf, nativeTokenOn } from "../format";
 import { itemsText } from "../itemsText";
@@ -236,6 +237,9 @@ function Waiting({ message, diagnosis }: MessageProps) {
   const remedies = remediesOf({ message, diagnosis });
   const remedy = remedies.find((each) => each === chosen.value);
   const hasFailed = message.status === "failed";
+  const isReverted = current?.failure?.code === "REVERTED";
+  // The page renders again when the query ends, and then shows the error's meaning in the user's language.
+  useCachedQuery(`error translations ${isReverted}`, async () => isReverted && loadErrorTranslations());
   if (isDone && reasons.current === null) return null;
   return (
     <div class={isDone ? "card" : "card waiting"}>
