@@ -5,6 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { minAmountOut } from "../../../../sdk/chain/swapRouter";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { useSpendable } from "../../account/spendable";
+import { explain } from "../../chain/explain";
 import { UserFacingError } from "../../ui/userFacingError";
 import type { Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -70,7 +71,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
     try {
       return amount === undefined ? {} : { offer: await offerFor(site, from, to, amount) };
     } catch (error) {
-      if (error instanceof UserFacingError) return { problem: error.message };
+      if (error instanceof UserFacingError) return { problem: await explain(error) };
       throw error;
     }
   };
