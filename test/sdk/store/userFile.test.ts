@@ -33,7 +33,8 @@ describe("readUserFile", () => {
         return fileProblem(error);
       }
     };
-    expect(problemOf(temporaryFolder("user-"))).to.contain("path");
+    expect(problemOf(join(temporaryFolder("user-"), "missing"))).to.contain("path");
+    expect(problemOf(temporaryFolder("user-"))).to.contain("folder");
     expect(problemOf(fileOf(2e6))).not.to.contain("path");
   });
 });

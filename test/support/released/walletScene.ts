@@ -47,5 +47,6 @@ export async function signedIn(by: "phrase" | "wallet"): Promise<SignedIn> {
   const site = { home: { chainId: CHAIN_ID }, contracts: { Files: addressOf("Files") } } as Site;
   if (by === "phrase") await app.signInByWords(DEV_MNEMONIC);
   else app.remember({ address, wallet: "test" });
-  return { app, user: { address, site, wallet: app.keyWallet(site, { address, unlock: async () => key }) } };
+  const wallet = app.keyWallet(site, { address, unlock: async () => key });
+  return { app, user: { address, site, wallet, store: new BrowserProfile().localStorage } };
 }

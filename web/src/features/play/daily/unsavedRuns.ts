@@ -66,12 +66,12 @@ export class UnsavedRuns {
 
   /** Returns the best run that the site has accepted from this browser. The site publishes it only when the day ends. */
   saved(challenge: Challenge): FinishedRun | undefined {
-    return this.read(SAVED_KEY).find((run) => this.isOwn(run, challenge));
+    return this.readSaved().find((run) => this.isOwn(run, challenge));
   }
 
   private keepSaved(run: FinishedRun): void {
     if ((this.saved(run)?.score ?? -Infinity) >= run.score) return;
-    const others = this.read(SAVED_KEY).filter((other) => other.day >= run.day && !this.isOwn(other, run));
+    const others = this.readSaved().filter((other) => other.day >= run.day && !this.isOwn(other, run));
     this.write([...others, { ...run, player: this.player }], SAVED_KEY);
   }
 
@@ -79,8 +79,12 @@ export class UnsavedRuns {
     return run.gameId === gameId && run.seed === seed && (run.player === undefined || run.player === this.player);
   }
 
-  private read(key = KEY): readonly StoredRun[] {
-    return parseStored(this.storage.getItem(key) ?? "[]");
+  private read(): readonly StoredRun[] {
+    return parseStored(this.storage.getItem(KEY) ?? "[]");
+  }
+
+  private readSaved(): readonly StoredRun[] {
+    return parseStored(this.storage.getItem(SAVED_KEY) ?? "[]");
   }
 
   private write(runs: readonly StoredRun[], key = KEY): void {

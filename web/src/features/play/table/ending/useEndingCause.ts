@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
-import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
+import type { GameWithRules } from "../../../../../../protocol/api/hostedGames";
+import { rulesOfCode } from "../../../../../../sdk/rules/ruleBook";
 import { causeBetween, type EndingCause, type Step } from "./endingCause";
 
 /** Returns the cause of a table's latest step, which is how the game ended if it is over. */

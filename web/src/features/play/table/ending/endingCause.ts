@@ -1,6 +1,6 @@
-import type { IndexedEvent } from "../../../../../protocol/api/indexerApi";
-import { bytesToHex, hexToBytes } from "../../../../../protocol/hex";
-import type { Rules } from "../../../../../sdk/rules/rules";
+import type { IndexedEvent } from "../../../../../../protocol/api/indexerApi";
+import { bytesToHex, hexToBytes } from "../../../../../../protocol/hex";
+import type { Rules } from "../../../../../../sdk/rules/rules";
 
 /** How a game ended, if it was not played to its end: by a missed deadline, or by the resignation of a seat. */
 export type EndingCause = "timeout" | { readonly resigned: number };
