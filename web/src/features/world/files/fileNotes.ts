@@ -24,13 +24,13 @@ export function noteOf(account: string, cid: string): FileNote {
   }
 }
 
-/** Adds to a file's note. */
+/** Adds to a file's note. A private file's name is not stored, because the browser's next user could read it. */
 export function noteFile(account: string, cid: string, learned: FileNote): void {
   const key = keyOf(account, cid);
   const note = { ...noteOf(account, cid), ...learned };
   written.value = new Map(written.value).set(key, note);
   try {
-    localStorage.setItem(key, JSON.stringify(note));
+    localStorage.setItem(key, JSON.stringify(note.isPrivate ? { isPrivate: true } : note));
   } catch {
     // A full storage must not stop an upload.
   }

@@ -72,7 +72,7 @@ export async function pinFile(
   const bytes = new Uint8Array(await file.arrayBuffer());
   const { cid } = fileIdOf(bytes);
   const contract = site.contract("Files", FILES);
-  // The note comes first, so that a file has its name even if the page is closed during the transaction.
+  // The note comes first, so that a public file has its name even if the page is closed during the transaction.
   noteFile(address, cid, { name, isPrivate: isPrivate(bytes) });
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
     if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
