@@ -1,4 +1,5 @@
-import { ask, type ServerError } from "../../../sdk/site/server";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
+import { ask, type Server, type ServerError } from "../../../sdk/site/server";
 import { isSameAddress } from "../ui/text";
 import { isContract, timeOf, type Chain } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
@@ -35,7 +36,10 @@ const SUBMITTING_MS = 90_000;
 const TEMPORARY = ["BUSY", "RATE_LIMITED", "L1_UNAVAILABLE"];
 
 /** The responses about a transaction after which there is no need to ask again. */
-const SETTLED = ["certified", "final", "UNKNOWN_TRANSACTION"];
+const SETTLED = ["indexed", "certified", "final", "UNKNOWN_TRANSACTION"];
+/** One in this many searches for rollbacks covers all entries. The others cover only the recent ones. */
+export const SEARCHES_PER_FULL = 6;
+const RECENT_MS = 600_000;
 
 /** The `chainId` of journal entries for layer 2. */
 export const LAYER_2 = 0;
@@ -127,6 +131,21 @@ const mayBeRolledBack = ({ chainId, state, isSettled }: Entry): boolean =>
   chainId === LAYER_2 && state === "done" && !isSettled;
 
 /**
+ * Returns the status of a layer 2 transaction's receipt, or an error code. A sequencer that was restored from a backup
+ * can call a posted transaction `rolledBack`, so the status is `indexed` instead if the indexer has executed it.
+ */
+async function statusOf(server: Server, hash: string): Promise<string> {
+  const { status } = await ask<{ readonly status: string }>(server, `/rollup/transactions/${hash}`).catch(
+    ({ code }: ServerError) => ({ status: code }),
+  );
+  if (status !== "rolledBack") return status;
+  const events = await ask<Page<IndexedEvent>>(server, `/api/events?transaction=${hash}&limit=1`).catch(
+    () => undefined,
+  );
+  return events?.rows.length ? "indexed" : status;
+}
+
+/**
  * The history of the transactions that an account has sent from this browser, newest first. It is shared by all tabs
  * and persists after they close.
  *
@@ -137,6 +156,7 @@ export class Journal {
   private readonly key: string;
   private readonly misses = new Map<string, number>();
   private readonly unanswered = new Map<string, number>();
+  private searches = 0;
 
   constructor(
     private readonly store: TextStore,
@@ -216,15 +236,14 @@ export class Journal {
 
   /**
    * Asks the sequencer about the confirmed layer 2 transactions that it could still roll back.
-   * @param since Older entries are left out, in Unix milliseconds.
    * @returns True if it has rolled one back.
    */
-  async findRollbacks({ server }: Site, since = 0): Promise<boolean> {
+  async findRollbacks({ server }: Site): Promise<boolean> {
+    // Older entries are checked too, because a rollback usually follows a long outage.
+    const since = this.searches++ % SEARCHES_PER_FULL === 0 ? 0 : Date.now() - RECENT_MS;
     let hasFound = false;
     for (const { id, hash } of this.entries().filter((entry) => mayBeRolledBack(entry) && entry.at >= since)) {
-      const { status } = await ask<{ readonly status: string }>(server, `/rollup/transactions/${hash}`).catch(
-        ({ code }: ServerError) => ({ status: code }),
-      );
+      const status = await statusOf(server, hash as string);
       const entry = this.entries().find((each) => each.id === id);
       if (entry === undefined) continue;
       if (status === "rolledBack") this.put({ ...entry, state: "rolledBack" });

@@ -92,6 +92,8 @@ interface Client {
   wallet: Wallet;
   /** The journal entry of the last transaction for which this client got no receipt. */
   unconfirmed?: string;
+  /** The rollbacks that were known when this client was created. See `rollbacksIn`. */
+  readonly rollbacks: readonly string[];
   onSubmit?: (signed: Uint8Array) => void;
 }
 
@@ -101,12 +103,20 @@ interface Client {
  */
 const clients = new WeakMap<Journal, Map<number, Client>>();
 
+/** Identifies each rollback in a journal. A transaction that is signed again has the same ID, but a later time. */
+const rollbacksIn = (journal: Journal): readonly string[] =>
+  journal.entries().flatMap(({ id, at, state }) => (state === "rolledBack" ? [`${id} ${at}`] : []));
+
 async function newClient(user: ConnectedAccount, index: number): Promise<Client> {
   const api = sequencerOf(user.site);
   const submit = api.submit.bind(api);
   const wallet: Wallet = { ...user.wallet, request: (request) => client.wallet.request(request) };
   const signer = await l2Signer({ ...user, wallet });
-  const client: Client = { account: new L2Account(api, index, signer), wallet: user.wallet };
+  const client: Client = {
+    account: new L2Account(api, index, signer),
+    wallet: user.wallet,
+    rollbacks: rollbacksIn(user.journal),
+  };
   api.submit = async (transactions, ...rest) => {
     for (const signed of transactions) client.onSubmit?.(signed);
     return submit(transactions, ...rest);
@@ -122,15 +132,11 @@ async function clientOf(user: ConnectedAccount, index: number): Promise<Client> 
   const { journal, wallet } = user;
   const known = clients.get(journal) ?? new Map<number, Client>();
   let client = known.get(index);
+  // A rollback also undoes the nonces that a client remembers.
+  if (rollbacksIn(journal).some((each) => !client?.rollbacks.includes(each))) client = undefined;
   for (const entry of journal.entries()) {
     const isOwn = entry.id === client?.unconfirmed;
     if (isOwn && entry.state === "done") client = undefined;
-    if (entry.state === "rolledBack" && !entry.isChecked) {
-      // The nonces that the clients remember were rolled back too.
-      journal.put({ ...entry, isChecked: true });
-      known.clear();
-      client = undefined;
-    }
     if (entry.chainId !== LAYER_2 || entry.state !== "replaced" || entry.isChecked) continue;
     journal.put({ ...entry, isChecked: true });
     // This client does not know the nonce of a transaction from another tab, or from before a reload.

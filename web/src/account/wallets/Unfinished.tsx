@@ -10,9 +10,8 @@ import { PartialPayment, type SendRest } from "./PartialPayment";
 const POLL_MS = 1_500;
 /** A multisig proposal can be pending for days, so it is checked only once in this many polls. */
 const POLLS_PER_PROPOSAL = 40;
-/** Rollbacks are looked for once in this many polls. After the first time, only recent transactions are checked. */
+/** Rollbacks are looked for once in this many polls. */
 const POLLS_PER_ROLLBACK = 6;
-const RECENT_MS = 600_000;
 /** Age at which a pending transaction is listed, even if the button that sent it is still waiting for it. */
 const SLOW_MS = 20_000;
 
@@ -22,7 +21,7 @@ const ENTRY_STATES: Readonly<Partial<Record<Entry["state"], string>>> = {
   proposed: t("waiting for your account’s owners to sign."),
   done: t("confirmed."),
   failed: t("failed. You paid only the gas fee."),
-  rolledBack: t("the game server confirmed this, but then undid it. Nothing was paid or received."),
+  rolledBack: t("the game server confirmed this, but then undid it. Check your balance before you send it again."),
   cancelled: t("cancelled in your wallet."),
   replaced: t("your wallet has since sent a transaction, which may be this one. Check your balances."),
 };
@@ -71,8 +70,7 @@ export function Unfinished({ user, sendRest }: UnfinishedProps) {
     const poll = async (): Promise<void> => {
       const count = polls++;
       const isProposalDue = count % POLLS_PER_PROPOSAL === 0;
-      const since = count === 0 ? 0 : Date.now() - RECENT_MS;
-      if (count % POLLS_PER_ROLLBACK === 0 && (await journal.findRollbacks(site, since))) void readAgain();
+      if (count % POLLS_PER_ROLLBACK === 0 && (await journal.findRollbacks(site))) void readAgain();
       for (const { id, state } of shown.value.filter(isOpen)) {
         if (state === "proposed" && !isProposalDue) continue;
         const entry = await journal.poll(site, id).catch(() => null);
