@@ -25,6 +25,10 @@ const SHELL = /(src.(app.start|ui.parts|chain.Starting|account.PlayerLink|chain.
 const ETHERS_BASICS = /ethers.lib\.esm.(address.address|hash.id|utils.maths|constants.(addresses|hashes))\.js$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
+const STAKING_CLIENTS = /(sdk.staking.(stakingErrors|\w+Client)|features.earn.(pools|delegations))\.ts$/;
+const CLIENT_BASICS =
+  /chain.(preparedCall|boundContract|batchedReader|noExplanations)\.ts$|(tokenTransferErrors|requireReceiver)\.ts$/;
+const ACCOUNT_FRAME = /src.account.(AccountFrame|wallets.(Unfinished|PartialPayment))\.tsx$/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
 const INBOX_SOURCES =
   /features.(inbox.(InboxWatch|sources)|.+\binbox|people.savings.watched)\.tsx?$|(api.(invitations|lobby)|account.chatAccount)\.ts$/;
@@ -43,6 +47,10 @@ const CHUNKS = [
   { name: "site", test: /src.chain.currentSite\.ts$/ },
   { name: "transactions", test: /src.chain.(transact|spend)\.ts$/ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
+  { name: "staking", test: STAKING_CLIENTS, includeDependenciesRecursively: false },
+  { name: "clients", test: CLIENT_BASICS, includeDependenciesRecursively: false },
+  { name: "spendable", test: /src.(account|chain).spendable\.tsx?$/, includeDependenciesRecursively: false },
+  { name: "frame", test: ACCOUNT_FRAME, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
   { name: "inbox", test: INBOX_SOURCES, includeDependenciesRecursively: false },
   {
@@ -58,6 +66,18 @@ const SOLVE_IN_WORKER = {
   name: "solve-in-worker",
   enforce: "pre" as const,
   resolveId: (source: string) => (source === "./solveChallenge" ? join(__dirname, "src/chain/solveInWorker.ts") : null),
+};
+
+const SDK_CLIENTS = /sdk.(bridge|governance|market|staking)./;
+
+/** Keeps the explanations of contract errors out of the pages that use the SDK's clients. */
+const EXPLAIN_ON_DEMAND: Plugin = {
+  name: "explain-on-demand",
+  enforce: "pre",
+  resolveId(source, importer = "") {
+    const isExplanation = source.includes("/contractErrors/") && SDK_CLIENTS.test(importer);
+    return isExplanation ? join(__dirname, "src/chain/noExplanations.ts") : null;
+  },
 };
 
 /** Runs the browser check before the web app's own script. The web server's policy allows it by its hash. */
@@ -110,7 +130,7 @@ async function buildWebApp(): Promise<void> {
   const chinese = mergeChinese();
   const { plugin: preloading, resolveDependencies } = selectivePreloading();
   await build({
-    plugins: [collect, CHECK_BROWSER, SOLVE_IN_WORKER, preloading],
+    plugins: [collect, CHECK_BROWSER, SOLVE_IN_WORKER, EXPLAIN_ON_DEMAND, preloading],
     worker: { plugins: () => [collect] },
     define: { CHINESE_PATH: JSON.stringify(chinese.path) },
     configFile: false,

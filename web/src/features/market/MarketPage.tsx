@@ -9,7 +9,7 @@ import { useGame, useGames } from "../../chain/games";
 import type { HeldItem } from "../../account/items";
 import { useItems } from "../../account/useItems";
 import { money, requireNetwork, server } from "../../chain/networkState";
-import { useApi, useCachedQuery } from "../../chain/queries";
+import { MINUTE_MS, useApi, useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Empty, Pending, Section, Skeleton } from "../../ui/parts";
 import { isSameAddress } from "../../ui/text";
@@ -21,9 +21,6 @@ import { Sell } from "./Sell";
 import { Inventory } from "./Inventory";
 import { Tile } from "./Tile";
 import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
-
-/** Polling interval for offers on layer 2, of which the indexer learns only once they are posted. */
-const OFFERS_MS = 15_000;
 
 /**
  * Marketplace page with items for sale and the user's inventory. It covers all listed games, or a single game if `id`
@@ -85,7 +82,7 @@ function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) 
   const { value, failure } = useCachedQuery(
     `offers ${id}`,
     () => offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
-    { topics: ["indexer"], everyMs: () => OFFERS_MS },
+    { topics: ["indexer"], everyMs: () => MINUTE_MS },
   );
   const own = useItems().value?.map(({ index }) => index);
   const orders = useApi<IndexedOrder[]>(`/items/${id}/orders`).value;
