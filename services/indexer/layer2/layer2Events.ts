@@ -106,6 +106,8 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
       });
     }
   }
+  const proceeds = action.kind === "ItemOffer" && step.result === RESULT.Applied && replay.peek(action.receive);
+  if (proceeds && proceeds.kind === "Balance") args.asset = proceeds.asset;
   if (gains.length > 0) args.gains = gains;
   return { name: action.kind, args, subjects };
 }

@@ -95,7 +95,7 @@ describe("Web app: friends and chat", () => {
     await see(bob, MARKUP);
     await button(ada, "Invite to a game").click();
     await button(ada.getByRole("dialog"), /^Tic.tac.toe \(2 players\)$/i).click();
-    await link(bob, "Join my game").waitFor();
+    await see(bob.locator(".bubble").last(), /Tic.tac.toe · Free/i);
     await audit(bob, "conversation");
     await link(bob, "Join my game").click();
     await pressAsPlayer(bob, "Join game", false);

@@ -106,6 +106,7 @@ function SignUp({ first, done, toSignIn }: SignUpProps) {
   if (needsPhrase.value && !isCreated) return <NewWords afterwards={() => run(submit)} />;
   const create = hasPasskeys() ? t("Save with a passkey") : t("Create account");
   const finish = offer ? t("Save name") : t("Continue without a name");
+  const preview = offer && previewOf(offer, typed.value.trim());
   const label = isCreated ? finish : create;
   return (
     <form
@@ -123,11 +124,14 @@ function SignUp({ first, done, toSignIn }: SignUpProps) {
       {offer && (
         <div>
           <TextField label={t("Player name")} value={typed} placeholder={t("a to z, digits and hyphens")} />
-          <small key={typed.value}>{previewOf(offer, typed.value.trim())}</small>
+          <small key={typed.value}>{preview !== problem && preview}</small>
         </div>
       )}
       {(offering === "unavailable" || (isBusy && isWaiting.value)) && (
-        <p role="status">{t("Free names are unavailable right now. Retrying automatically.")}</p>
+        <p role="status">
+          {t("Free names are unavailable right now. Retrying automatically.")}{" "}
+          {t("If you leave this page, choose your name later on the Names page.")}
+        </p>
       )}
       <button class="primary" aria-disabled={isBusy} aria-busy={isBusy}>
         <span key={label}>{label}</span>

@@ -3,6 +3,7 @@ import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
 import type { RESULT } from "../../../../protocol/layer2/transition/result";
 import { readyNetwork } from "../../chain/networkState";
 import { rich, t, untranslated } from "../../ui/language";
+import { sizeText } from "../../ui/sizeText";
 import { isSameAddress, momentText, percentText, shortHex } from "../../ui/text";
 import { bondText } from "./bondText";
 import { COS, assetUnit, chainName, humanize, listedToken, nativeTokenOn, roundedAmountOf } from "./format";
@@ -79,6 +80,7 @@ export function sentenceOf<Part>(
     item: itemText,
     time: (value) => momentText(Number(value)),
     chain: (value) => chainName(Number(value)),
+    bytes: (value) => sizeText(Number(value)),
     percent: (value) => percentText(Number(value)),
   };
   /** The units of arguments that are not numbers. */

@@ -14,7 +14,21 @@ type SentenceKey =
   | { [Name in keyof DeployedAbis]: `${Name}.${EventName<DeployedAbis[Name]>}` }[keyof DeployedAbis];
 
 /** A special case of an event that needs different words. Its sentence has the key `Event:variant`. */
-type Variant = "mint" | "burn" | "removal" | "single" | "lifted" | "off" | "core" | "bid";
+type Variant =
+  | "mint"
+  | "burn"
+  | "removal"
+  | "single"
+  | "lifted"
+  | "off"
+  | "core"
+  | "bid"
+  | "priced"
+  | "noCommission"
+  | (typeof VOTES)[number];
+
+/** The choices of a vote, by its `support`. */
+const VOTES = ["against", "for", "abstain"] as const;
 
 export type EventSentences = Partial<Record<SentenceKey | `${SentenceKey}:${Variant}`, string>>;
 
@@ -40,6 +54,9 @@ function variantOf(args: IndexedEvent["args"]): Variant | undefined {
   } = args;
   if (`${paused ?? stopped ?? admitted ?? allowed ?? approved}` === "false") return "off";
   if (price !== undefined && `${amount}` === "0") return "removal";
+  if (price !== undefined && args.asset !== undefined) return "priced";
+  if (args.support !== undefined) return VOTES[Number(args.support)];
+  if (args.commission === "0") return "noCommission";
   if (kind === "1") return "core";
   if (side === "1") return "bid";
   if (from === ZERO_ADDRESS) return "mint";
@@ -86,6 +103,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   SessionSettle: "The pot of table {session} was paid",
   CollectFees: "Fees were withdrawn from layer 2",
   ItemOffer: "{signer} listed {amount_items} for sale",
+  "ItemOffer:priced": "{signer} listed {amount_items} for {price_total}",
   "ItemOffer:removal": "{signer} cancelled the listing of {id_item}",
   ItemBuy: "{signer} bought {amount_items} for {price_total}",
   GiveSeat: "A seat at table {session} moved to another device",

@@ -11,6 +11,7 @@ import { plural, t } from "../../ui/language";
 import { Empty, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
 import { Failure } from "../../chain/useAction";
+import { InvitationLink } from "./InvitationLink";
 import { Act, Omitted, Person, WithChat, Write, stateText, type ChatProps, Retention } from "./parts";
 import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
@@ -179,7 +180,7 @@ function Bubble({ message, isOwn, hasName }: BubbleProps) {
       {purpose === "request" ? (
         <em>{t("Friend request")}</em>
       ) : INVITATION.test(path) ? (
-        <a href={path}>{t("Join my game")}</a>
+        <InvitationLink path={path} sentAt={time} />
       ) : appLabel ? (
         <a href={path}>{appLabel}</a>
       ) : file ? (

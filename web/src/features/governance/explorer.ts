@@ -4,9 +4,12 @@ import type { EventSentences } from "../explorer/sentences";
 
 export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
-    ProposalCreated: "{proposer} created a proposal",
-    VoteCast: "{voter} voted with {weight_cos}",
-    VoteCastWithParams: "{voter} voted with {weight_cos}",
+    ProposalCreated: "{proposer} created proposal {proposalId}",
+    VoteCast: "{voter} voted on proposal {proposalId} with {weight_cos}",
+    "VoteCast:for": "{voter} voted for proposal {proposalId} with {weight_cos}",
+    "VoteCast:against": "{voter} voted against proposal {proposalId} with {weight_cos}",
+    "VoteCast:abstain": "{voter} abstained on proposal {proposalId} with {weight_cos}",
+    VoteCastWithParams: "{voter} voted on proposal {proposalId} with {weight_cos}",
     ProposalExtended: "Voting was extended until {extendedDeadline_time}",
     ProposalQueued: "A proposal was queued for {etaSeconds_time}",
     ProposalExecuted: "A proposal was executed",

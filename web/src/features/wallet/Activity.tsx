@@ -1,6 +1,8 @@
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
 import type { AccountProps } from "../../account/AccountFrame";
 import { eventsOf } from "../../chain/events";
+import { localize, useGames } from "../../chain/games";
 import { gainsOf, sentenceOf } from "../explorer/sentence";
 import { itemsText } from "../explorer/itemsText";
 import { ZERO_ADDRESS } from "../explorer/sentences";
@@ -30,8 +32,10 @@ const isOpening = ({ name, args }: IndexedEvent, address: string): boolean =>
  * Describes an event from the user's point of view, for cases where the explorer's description mentions no player or
  * describes only the mechanism.
  */
-function ownSentence(event: IndexedEvent, address: string): string | undefined {
+function ownSentence(event: IndexedEvent, address: string, games: readonly HostedGame[]): string | undefined {
   const { name, args } = event;
+  const listed = games.find(({ id }) => `${id}` === args.gameId);
+  const game = listed ? localize(listed.manifest).name : t("Game {gameId}", { gameId: args.gameId });
   const table = event.args.session;
   const items = (amount: unknown, id: unknown): string => itemsText(BigInt(`${amount}`), id);
   if (isOpening(event, address)) return t("Your game account was opened");
@@ -42,9 +46,15 @@ function ownSentence(event: IndexedEvent, address: string): string | undefined {
     return t("You received {items}", { items: items(args.value, args.id) });
   }
   if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address)) {
-    return t("You joined table {table}", { table });
+    return t("{game}: you joined table {table}", { game, table });
   }
-  return name === "SessionSettle" && !gainsOf(event, address) ? t("Game at table {table} ended", { table }) : undefined;
+  if (name === "ItemBuy" && gainsOf(event, address).startsWith("+")) {
+    return t("You sold {items}", { items: items(args.amount, args.id) });
+  }
+  if (name !== "SessionSettle" || args.result !== "Applied") return undefined;
+  return gainsOf(event, address)
+    ? t("{game}: the pot of table {table} was paid", { game, table })
+    : t("{game}: the game at table {table} ended", { game, table });
 }
 
 const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): string =>
@@ -55,6 +65,7 @@ export function Activity({ user: { site, address, journal } }: AccountProps) {
   const { value } = useCachedQuery(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
     topics: [address],
   });
+  const games = useGames().value ?? [];
   const events = new Map<string, IndexedEvent>();
   for (const event of value?.rows ?? []) {
     const known = events.get(event.transaction);
@@ -73,7 +84,9 @@ export function Activity({ user: { site, address, journal } }: AccountProps) {
       <Row
         key={event.key}
         title={
-          <a href={pageOf(event)}>{ownSentence(event, address) ?? withoutGaps(sentenceOf(event, who).join(""))}</a>
+          <a href={pageOf(event)}>
+            {ownSentence(event, address, games) ?? withoutGaps(sentenceOf(event, who).join(""))}
+          </a>
         }
         detail={momentText(event.time)}
       >

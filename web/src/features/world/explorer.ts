@@ -24,7 +24,7 @@ export const EXPLORER: ExplorerExtension = {
     ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
     CreationPriced: "{creator} priced {itemId_item} at {price_cos}",
     CreationBought: "{buyer} bought {itemId_item} for {price_cos}",
-    FilePinned: "{account} uploaded a file",
+    FilePinned: "{account} uploaded a file of {size_bytes}",
     "FilePinned:removal": "{account} removed a file",
     Complained: "{plaintiff} filed complaint {complaintId}",
     ComplaintResponded: "{account} responded to complaint {complaintId}",

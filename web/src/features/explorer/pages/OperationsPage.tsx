@@ -6,6 +6,15 @@ import { Section, Table, Title } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
 import { t } from "../../../ui/language";
 
+/** The translations of what the indexer measures the spread of. */
+const SUBJECTS: Readonly<Record<string, string>> = {
+  "Signers, by operator": t("Signers, by operator"),
+  "Signers, by host": t("Signers, by host"),
+  "Delegated COS, by signer": t("Delegated COS, by signer"),
+  "Core nodes, by owner": t("Core nodes, by owner"),
+  "Cellular nodes, by owner": t("Cellular nodes, by owner"),
+};
+
 export function OperationsPage() {
   return (
     <>
@@ -62,7 +71,7 @@ export function OperationsPage() {
             <Table
               rows={spreads.filter(({ parties }) => parties > 0)}
               columns={{
-                [t("Type")]: ({ subject }) => subject,
+                [t("Type")]: ({ subject }) => SUBJECTS[subject] ?? subject,
                 [t("Parties")]: ({ parties }) => parties,
                 [t("Largest share")]: ({ largestBps }) => `${largestBps / 100}%`,
                 [t("Needed for over 1/3")]: ({ third }) => third,

@@ -31,7 +31,7 @@ function requireLabel(label: string): void {
     "NOT_A_NAME",
     fault.kind === "foreign" && LOOK_ALIKE.test(character)
       ? t(
-          "“{character}” ({code}) is not a letter from a to z, even if it looks like one. Type the name instead of pasting it.",
+          "“{character}” ({code}) is not a letter from a to z, even if it looks like one. Use only a to z, digits and hyphens.",
           { character, code },
         )
       : t("Names cannot contain “{character}”. Use only a to z, digits and hyphens.", { character }),

@@ -104,7 +104,12 @@ function Scores({ game, board }: GameProps & { readonly board: Leaderboard }) {
           })}
         </p>
       )}
-      {day === today && <p class="muted">{t("Anyone can watch and verify these runs once the day has ended.")}</p>}
+      {day === today && (
+        <p class="muted">
+          {t("Anyone can watch and verify these runs once the day has ended.")}{" "}
+          {t("Until then, you can watch your own run in the browser that you played it in.")}
+        </p>
+      )}
       <div class="row">
         <a class="button" href={pathOf(day - 1)}>
           {t("Previous day")}

@@ -6,6 +6,7 @@ import { PRIVATE_MARK, isPrivate } from "../../../../../sdk/files/privateFile";
 import { ServerError, ask } from "../../../../../sdk/site/server";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
 import { showToast } from "../../../ui/showToast";
+import { sizeText } from "../../../ui/sizeText";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { server } from "../../../chain/networkState";
 import { useCachedQuery } from "../../../chain/queries";
@@ -15,7 +16,7 @@ import { Age, Empty, Pending, Section } from "../../../ui/parts";
 import { ActionForm } from "../../../chain/useAction";
 import { FileLink } from "./FileLink";
 import { downloadName, noteFile, noteOf, shownName } from "./fileNotes";
-import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
+import { unpinFile, pinFile, readStorage, type Storage } from "./listedFiles";
 import "./files.css";
 
 /**
@@ -52,6 +53,7 @@ function Files({ user }: AccountProps) {
       {storage.files.length > 0 && (
         <Section title={t("Your files")}>
           {!storage.isComplete && <p class="muted">{t("Showing your first 1,000 files.")}</p>}
+          <p class="muted">{t("Only the browser that uploaded a public file knows its name.")}</p>
           <ul class="positions">
             {[...storage.files].reverse().map((file, at) => (
               <Listed key={file.cid} user={user} file={file} isOpen={at < OPEN} />

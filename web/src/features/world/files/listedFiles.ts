@@ -7,6 +7,7 @@ import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../../../protocol/f
 import { isPrivate } from "../../../../../sdk/files/privateFile";
 import { uploadFiles } from "../../../../../sdk/files/uploadFiles";
 import { ask, type ServerError } from "../../../../../sdk/site/server";
+import { sizeText } from "../../../ui/sizeText";
 import { UserFacingError, dynamicCode } from "../../../ui/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
@@ -28,11 +29,6 @@ export interface Storage {
    */
   readonly files: readonly (FileId & { readonly isBeyond: boolean })[];
   readonly isComplete: boolean;
-}
-
-export function sizeText(bytes: number): string {
-  const power = Math.min(3, Math.floor(Math.log2(bytes || 1) / 10));
-  return `${(bytes / 1_024 ** power).toLocaleString("en", { maximumFractionDigits: 1 })} ${["B", "KiB", "MiB", "GiB"][power]}`;
 }
 
 export async function readStorage({ site, address }: ConnectedAccount): Promise<Storage> {
