@@ -71,6 +71,9 @@ describe("Web app: event descriptions in the explorer", () => {
       ["NodePledged", { kind: "1" }, "NodePledged:core"],
       ["TokenAllowed", { allowed: false }, "TokenAllowed:off"],
       ["ApprovalForAll", { approved: false }, "ApprovalForAll:off"],
+      ["ItemOffer", { amount: "1", price: "5", asset: 0 }, "ItemOffer:priced"],
+      ["ItemOffer", { amount: "1", price: "5" }, "ItemOffer"],
+      ["ItemOffer", { amount: "0", price: "5", asset: 0 }, "ItemOffer:removal"],
       ["Refunded", { to: ZERO_ADDRESS }, "Refunded"],
     ] as const) {
       expect(findSentence([SENTENCES], { contract: "Any", name, args }), key)
