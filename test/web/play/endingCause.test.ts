@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { artifacts } from "hardhat";
 import { bytesToHex } from "../../../protocol/hex";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
-import { causeBetween, causeIn } from "../../../web/src/features/play/table/ending/endingCause";
+import { causeBetween, causeIn } from "../../../web/src/features/play/table/cause/endingCause";
 
 describe("Web app: how a game ended", () => {
   it("follows from the last two states and the nonce that has moved", async () => {

@@ -16,7 +16,7 @@ import { backPath } from "../tablePaths";
 import { Change } from "./Change";
 import { Progress } from "./Progress";
 import { ResultCard } from "./ResultCard";
-import { causeIn, type EndingCause } from "./ending/endingCause";
+import { causeIn, type EndingCause } from "./cause/endingCause";
 import { placeOf } from "./place";
 
 /** How often and how long to poll for the other players' rematch requests, and when one's own counts as unanswered. */

@@ -30,7 +30,7 @@ import { Notice } from "./Notice";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
 import { useCounting } from "./useCounting";
-import { useEndingCause } from "./ending/useEndingCause";
+import { useEndingCause } from "./cause/useEndingCause";
 import { useResignation } from "./useResignation";
 import { useTable } from "./useTable";
 import { useWait } from "./useWait";
