@@ -101,7 +101,7 @@ export class Reexecution {
         return;
       case "followed":
         if (this.found === undefined) this.finish("checked");
-        else if (!this.isProven && this.runner.node?.fraud === undefined) this.finish("overtaken");
+        else if (!plan.txManager?.hasSentProof && this.runner.node?.fraud === undefined) this.finish("overtaken");
         return;
       case "proof_rejected":
         return this.fail(

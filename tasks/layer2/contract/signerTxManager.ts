@@ -11,12 +11,15 @@ import { submit } from "../../transactions/submit";
 /** How long to wait for a new block before concluding that the chain does not produce blocks on its own. */
 const BLOCK_MS = 1_000;
 const COMMIT = ROLLUP.getFunction("commitProof").selector;
+const PROVE = ROLLUP.getFunction("proveFraud").selector;
 
 /**
  * A transaction manager that sends the challenger's transactions from the task's account. As in every other task, each
  * transaction is described, simulated and confirmed before it is sent.
  */
 export class SignerTxManager implements TxManager {
+  /** True once a fraud proof may be on chain. The follower can see its effect before `submit` has resolved. */
+  hasSentProof = false;
   private earned = 0n;
 
   constructor(
@@ -50,7 +53,12 @@ export class SignerTxManager implements TxManager {
     const reserved = await store.transactions.reserve({ ...id, to, data, gasLimit, createdAt: Date.now() }, nonce);
     if (reserved.outcome !== undefined) return reserved.outcome;
     if (reserved.status === "abandoned") await store.transactions.reassign(id, reserved.nonce, nonce);
-    const receipt = await submit(session, describeRollupCall(data), { to, data, gasLimit });
+    const isProof = data.startsWith(PROVE);
+    this.hasSentProof ||= isProof;
+    const receipt = await submit(session, describeRollupCall(data), { to, data, gasLimit }).catch((error: unknown) => {
+      if (isProof) this.hasSentProof = false;
+      throw error;
+    });
     const { hash, blockNumber, gasUsed } = receipt;
     const outcome = { hash, succeeded: true, blockNumber: BigInt(blockNumber), gasUsed };
     await store.transactions.settleMined(id, outcome);

@@ -1,7 +1,10 @@
+import { mock } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, getAddress } from "ethers";
+import { TransactionRepository } from "../../../relayer/store/repositories/transactionRepository";
 import type { Challenged } from "../../../tasks/layer2/contract/challenge";
 import { Layer2, bodyOf, commitmentOf } from "../../support/layer2/rollup";
 import { parts } from "../../support/scenes/deployment";
@@ -74,6 +77,23 @@ describe("layer2:challenge", () => {
       .and.contain(`BNB to ${PAYOUT}`);
 
     expect(await challenge(file)).to.deep.equal({ validUpTo: 2n, found: undefined, isProven: false, reward: 0n });
+  });
+
+  it("withdraws the reward if the follower sees the rollback before the proof's receipt is stored", async () => {
+    const { file, rollup, layer2 } = await loadPosted();
+    await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
+    const { settleMined } = TransactionRepository.prototype;
+    const slowDisk = mock.method(
+      TransactionRepository.prototype,
+      "settleMined",
+      async function (this: TransactionRepository, ...args: Parameters<typeof settleMined>) {
+        if (args[0].key.startsWith("rollup:prove")) await delay(2_000);
+        return settleMined.apply(this, args);
+      },
+    );
+    const challenged = await challenge(file, { to: PAYOUT }).finally(() => slowDisk.mock.restore());
+    expect(challenged).to.include({ isProven: true });
+    expect(await ethers.provider.getBalance(PAYOUT)).to.equal((await rollup.BOND()) / 2n);
   });
 
   it("reports an invalid batch with --dry-run, without sending a transaction or needing an account", async () => {
