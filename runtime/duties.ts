@@ -2,6 +2,7 @@
  * The rule for every role that holds a lease: a holder that has been failing at one of its duties for `HAND_OVER_MS`
  * hands over to a ready standby, unless the backoff after the previous handover is still running.
  */
+import { backoffMs } from "../sdk/backoff";
 import type { Clock } from "./ports";
 
 /** Time for which a duty must have been failing before its holder hands over. */
@@ -10,8 +11,7 @@ export const HAND_OVER_MS = 15_000;
 const RECOVERY_RATE = 0.5;
 
 /** The backoff after the first handover. It doubles with each further one, up to the maximum. */
-const FIRST_BACKOFF_MS = 30_000;
-const MAX_BACKOFF_MS = 300_000;
+const BACKOFF = { firstMs: 30_000, maxMs: 300_000, isExact: true } as const;
 /** Time after the end of a backoff in which another handover continues the series. */
 const RESET_MS = 300_000;
 
@@ -69,8 +69,7 @@ export interface HandOvers {
 }
 
 /** Returns the shortest time in milliseconds between handover number `count` of a series and the next one. */
-export const handOverBackoffMs = (count: number): number =>
-  count === 0 ? 0 : Math.min(FIRST_BACKOFF_MS * 2 ** (count - 1), MAX_BACKOFF_MS);
+export const handOverBackoffMs = (count: number): number => (count === 0 ? 0 : backoffMs(count - 1, BACKOFF));
 
 /**
  * Decides whether a holder may hand over now. The backoff exists because an attacker can make every process look
@@ -78,8 +77,8 @@ export const handOverBackoffMs = (count: number): number =>
  * @returns The `count` to store with this handover, or undefined while the backoff is running.
  */
 export function nextHandOver({ count, sinceMs }: HandOvers): number | undefined {
-  const backoffMs = handOverBackoffMs(count);
+  const pauseMs = handOverBackoffMs(count);
   // A negative time means that the clock was set back, which must not extend the backoff.
-  if (sinceMs < 0 || sinceMs >= backoffMs + RESET_MS) return 1;
-  return sinceMs < backoffMs ? undefined : count + 1;
+  if (sinceMs < 0 || sinceMs >= pauseMs + RESET_MS) return 1;
+  return sinceMs < pauseMs ? undefined : count + 1;
 }

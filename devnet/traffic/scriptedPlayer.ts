@@ -1,7 +1,6 @@
 import { Wallet } from "ethers";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import type { MatchmakingTicket } from "../../protocol/api/lobby";
-import { pause } from "../../sdk/chain/pause";
 import { networkOf, serverAt } from "../../sdk/command/studio";
 import { botMove } from "../../sdk/bots/botMove";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
@@ -11,6 +10,7 @@ import { ask, type Server } from "../../sdk/site/server";
 import { Table, type TableView } from "../../sdk/site/table";
 import { tablesOffered } from "../../sdk/site/tableSettings";
 import { watch } from "../../sdk/site/watch";
+import { sleep } from "../../sdk/sleep";
 
 const TIMEOUT_MS = 60_000;
 /** The time for which a matchmaking ticket stays open. */
@@ -60,7 +60,7 @@ export class ScriptedPlayer {
     const rules = await rulesOfCode(code, callGas);
     const move = async ({ position }: TableView): Promise<void> => {
       const next = position && (await botMove(position, { path, rules, level: "medium" }));
-      if (next !== undefined) await pause(this.thinkMs, signal).then(() => table.play(next));
+      if (next !== undefined) await sleep(this.thinkMs, signal).then(() => table.play(next));
     };
     const table: Table = new Table({
       api: player.api,

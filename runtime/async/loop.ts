@@ -1,3 +1,4 @@
+import { backoffMs } from "../../sdk/backoff";
 import { isRetriable } from "../errors";
 import type { Clock } from "../ports";
 
@@ -29,7 +30,7 @@ export async function repeat(
     } catch (error) {
       if (signal.aborted) return;
       if (options.isFatal?.(error) === true) throw error;
-      const retryInMs = backoffMs(failures, options);
+      const retryInMs = retryMs(failures, options);
       failures += 1;
       options.onError(error, retryInMs);
       await options.clock.sleep(retryInMs, signal).catch(() => undefined);
@@ -51,7 +52,7 @@ export async function insist<Result>(
       return await ask();
     } catch (error) {
       if (signal.aborted || !isRetriable(error)) throw error;
-      const retryInMs = backoffMs(failures, options);
+      const retryInMs = retryMs(failures, options);
       options.onError(error, retryInMs);
       await options.clock.sleep(retryInMs, signal).catch(() => undefined);
     }
@@ -68,6 +69,5 @@ export async function untilTick(clock: Clock, intervalMs: number, signal: AbortS
   await clock.sleep(leftMs <= EARLY_MS ? intervalMs : leftMs, signal).catch(() => undefined);
 }
 
-function backoffMs(failures: number, { backoffMs: first = BACKOFF_MS, maxBackoffMs }: RetryOptions): number {
-  return Math.min(first * 2 ** Math.min(failures, 20), maxBackoffMs);
-}
+const retryMs = (failures: number, options: RetryOptions): number =>
+  backoffMs(failures, { firstMs: options.backoffMs ?? BACKOFF_MS, maxMs: options.maxBackoffMs });

@@ -1,5 +1,6 @@
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import type { GameBoard, Secrets, SimplePlayer } from "../games/gameBoard";
+import { sleep } from "../sleep";
 import type { BoardTable } from "./connect";
 
 const HASH_BYTES = 32;
@@ -84,6 +85,6 @@ export async function moveUnasked<View, Choice>(
   const view = game.read(table.state);
   if (seat === null || !canPlay || (await playWith(table, (secrets) => game.followUp(view, seat, secrets)))) return;
   if (!isBot || game.choices(view, seat).length === 0) return;
-  await new Promise((resolve) => setTimeout(resolve, thinkMs));
+  await sleep(thinkMs);
   await choose(game, table, await bot(view, seat, { secrets: secretsOf(table), random: Math.random }));
 }

@@ -7,6 +7,7 @@ import type {
   TableMessage,
 } from "../../protocol/game/tableProtocol";
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
+import { sleep } from "../sleep";
 
 const RETRY_MS = 250;
 const ATTEMPTS = 8;
@@ -107,7 +108,7 @@ export function boardClient(
       send({ ...request, id } as BoardRequest);
     });
     if (response.error !== "RATE_LIMITED" || attempt === ATTEMPTS) return response;
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    await sleep(RETRY_MS);
     return ask(request, attempt + 1);
   };
   const playAt =

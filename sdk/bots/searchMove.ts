@@ -1,6 +1,7 @@
 import type { BotLevel } from "../../protocol/api/bots";
 import type { GasMeter, Rules } from "../rules/rules";
 import { pick } from "../games/simplePlayers";
+import { sleep } from "../sleep";
 
 /** The number of simulated games per move. */
 const PLAYOUTS: Readonly<Record<BotLevel, number>> = { easy: 0, medium: 12, hard: 300 };
@@ -122,7 +123,7 @@ class Tree {
   }
 
   private async play(from: Uint8Array, seat: number, move: number): Promise<Node | undefined> {
-    if (++this.calls % CALLS_PER_SLICE === 0) await new Promise((resolve) => setTimeout(resolve));
+    if (++this.calls % CALLS_PER_SLICE === 0) await sleep(0);
     const state = await this.search.rules.play(from, BigInt(seat), Uint8Array.of(move), this.meter);
     if (state === undefined) return undefined;
     this.known.add(move);

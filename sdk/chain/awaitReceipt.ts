@@ -1,4 +1,5 @@
 import type { Provider, TransactionReceipt } from "ethers";
+import { sleep } from "../sleep";
 import { latestBlock, nonceAt, type BlockTransaction } from "./freshReads";
 import { NonceSearch, isSameHex } from "./nonceSearch";
 import { nodeErrorOf } from "./rpcErrors";
@@ -132,7 +133,7 @@ export async function awaitReceipt(
             : new UnconfirmedError("replaced", sent, `was replaced by ${receipt.hash}`);
         }
       }
-      await new Promise((resolve) => setTimeout(resolve, pollMs));
+      await sleep(pollMs);
     }
   } finally {
     clearInterval(reminder);

@@ -9,6 +9,8 @@ import {
   type TransactionRequest,
 } from "ethers";
 import { classifyRejection, minPriceOf, type BroadcastRejection } from "../../protocol/broadcastError";
+import { backoffMs } from "../backoff";
+import { sleep } from "../sleep";
 import { POLL_MS, hashesOf, type SentTransaction, type WaitOptions } from "./awaitReceipt";
 import { CEILING_FACTOR, outbids, priceOf, raised, tipOf, type Fees } from "./fees";
 import { broadcastRaw, nonceAt } from "./freshReads";
@@ -92,7 +94,7 @@ export class Broadcaster {
       const isUnsent = kind === "reverted" || (kind === "signer" && !this.transaction.isSentByWallet);
       if (isUnsent && attempt === 1) throw error;
       const mayRepeat = isTemporary && !this.transaction.isSentByWallet;
-      if (mayRepeat) await sleep(pollMs * Math.min(2 ** (attempt - 1), MAX_PAUSE_POLLS));
+      if (mayRepeat) await sleep(backoffMs(attempt - 1, { firstMs: pollMs, maxMs: MAX_PAUSE_POLLS * pollMs }));
       if (kind === "known" || kind === "nonceUsed" || (await this.isNonceUsed(mayDisplace ? "latest" : "pending"))) {
         // An earlier transaction can have the same hash as this one, and its receipt would pass for this one's.
         const isOld = await this.isNonceUsed(this.transaction.afterBlock);
@@ -277,4 +279,3 @@ function diagnose(error: unknown, isFromNode: boolean) {
 
 /** Avoids ethers' `formatUnits`, which would add its fixed-point library to every page that sends. */
 const gwei = (wei: bigint): string => `${Number(wei) / 1e9} gwei`;
-const sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));

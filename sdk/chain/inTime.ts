@@ -1,5 +1,5 @@
 import { SdkError } from "../errors";
-import { pause } from "./pause";
+import { sleep } from "../sleep";
 
 /**
  * Adds a timeout to a promise, because an RPC endpoint may never respond. Returns the result of `work`, or rejects with
@@ -7,7 +7,7 @@ import { pause } from "./pause";
  */
 export async function inTime<Result>(work: Promise<Result>, milliseconds: number): Promise<Result> {
   const done = new AbortController();
-  const timeout = pause(milliseconds, done.signal).then(() => {
+  const timeout = sleep(milliseconds, done.signal).then(() => {
     throw new SdkError("CHAIN_FAILED", { context: { message: `timed out after ${milliseconds} ms` } });
   });
   try {

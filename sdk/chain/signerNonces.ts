@@ -1,5 +1,5 @@
 import type { Signer } from "ethers";
-import { pause } from "./pause";
+import { sleep } from "../sleep";
 
 /** How long a call waits for the previous broadcast. A request that hangs must not hold up one with a deadline. */
 const TURN_MS = 5_000;
@@ -26,7 +26,7 @@ export class SignerNonces {
     const previous = this.lastTurn;
     this.lastTurn = turn.signal;
     try {
-      await pause(TURN_MS, previous);
+      await sleep(TURN_MS, previous);
       return await broadcast();
     } finally {
       turn.abort();

@@ -2,6 +2,7 @@ import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, bindingData } from "../../protocol/nostr/chat";
 import type { ChatRealm, FriendState } from "../../protocol/nostr/chat";
 import type { LinkHandlers } from "../nostr/relayLink";
+import { sleep } from "../sleep";
 import { ChatError } from "./chatError";
 import { ChatLink, NEWEST, type Found, type Query } from "./chatLink";
 import { Lists, MAX_TEAM_NAME_LENGTH, type ListName, type Team } from "./lists";
@@ -299,7 +300,7 @@ export class Chat {
         const message = this.keep(each);
         if (message && (this.lists.trusts(message.from) || this.teamOf(message.conversation))) wanted--;
         // Decrypting a message takes milliseconds, so yield to keep the user interface responsive.
-        await new Promise((resolve) => setTimeout(resolve));
+        await sleep(0);
       }
       before = next;
       this.oldest = Math.min(next, this.oldest);

@@ -12,10 +12,10 @@ import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { parseAddress } from "../../protocol/input/address";
 import { fromText } from "../../protocol/input/fromText";
 import { ContractClient } from "../chain/contractClient";
-import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { RecordError } from "../records/recordError";
 import { ask, type Server } from "../site/server";
+import { sleep } from "../sleep";
 import { keepOutOfGit } from "../store/gitIgnore";
 import { readUserText } from "../store/userFile";
 import { CommandError } from "./commandError";
@@ -77,7 +77,7 @@ export function waitFor<Value>(
 
 /** Like `waitFor`, but prints nothing. Use it inside another wait that is already announced. */
 export async function poll<Value>(what: string, read: () => Promise<Value | undefined | false>): Promise<Value> {
-  for (const limit = AbortSignal.timeout(TIMEOUT_MS); !limit.aborted; await pause(POLL_MS, limit)) {
+  for (const limit = AbortSignal.timeout(TIMEOUT_MS); !limit.aborted; await sleep(POLL_MS, limit)) {
     const value = await read();
     if (value !== undefined && value !== false) return value;
   }

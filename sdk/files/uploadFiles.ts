@@ -1,8 +1,9 @@
 import { queryOf, uploadMs, type NamedBy } from "../../protocol/api/fileServerApi";
 import { fileIdOf } from "../../protocol/files/blocks";
-import { pause } from "../chain/pause";
+import { backoffMs } from "../backoff";
 import { withToken } from "../site/clientToken";
 import { ServerError, type Server } from "../site/server";
+import { sleep } from "../sleep";
 
 /**
  * The error codes that can be temporary, so the upload is retried. `NOT_NAMED` and `OVER_PLEDGE` are included because
@@ -17,7 +18,8 @@ const PASSING = [
   "BUSY",
   "RATE_LIMITED",
 ];
-const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
+const defaultPauses = (): readonly number[] =>
+  Array.from({ length: 5 }, (_, retries) => backoffMs(retries, { firstMs: 500, maxMs: 8_000 }));
 /** The number of characters of a response body after which reading stops. */
 const REJECTION_LENGTH = 1_024;
 
@@ -43,7 +45,7 @@ export async function uploadFiles(
   origin: string,
   files: readonly Uint8Array[],
   namedBy: NamedBy,
-  { signal = new AbortController().signal, pausesMs = PAUSES_MS, server }: UploadOptions = {},
+  { signal = new AbortController().signal, pausesMs = defaultPauses(), server }: UploadOptions = {},
 ): Promise<void> {
   for (const [cid, file] of new Map(files.map((each) => [fileIdOf(each).cid, each]))) {
     for (let attempt = 0; ; attempt++) {
@@ -56,7 +58,7 @@ export async function uploadFiles(
       if (failure === undefined) break;
       const wait = pausesMs[attempt];
       if (wait === undefined || !PASSING.includes(failure.code)) throw failure;
-      await pause(wait, signal);
+      await sleep(wait, signal);
     }
   }
 }

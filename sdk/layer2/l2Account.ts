@@ -4,9 +4,9 @@ import { MAX_KEYS, type LeafContext, type Transaction } from "../../protocol/lay
 import { openingOf } from "../../protocol/layer2/transition/seats";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { addressOf } from "../chain/addressOf";
-import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Mutex } from "../mutex";
+import { sleep } from "../sleep";
 import { checkedSigner } from "./checkedSigner";
 import type { Exit, FillOffer } from "./exit";
 import { hashing } from "./l2Domain";
@@ -521,7 +521,7 @@ export class L2Account {
       if (receipt?.status === "rolledBack") throw new SdkError("TRANSACTION_LOST", { context: { ...receipt } });
       if (receipt !== undefined && ORDER.indexOf(receipt.status) >= ORDER.indexOf(status)) return receipt;
       signal.throwIfAborted();
-      await pause(everyMs, signal);
+      await sleep(everyMs, signal);
     }
   }
 

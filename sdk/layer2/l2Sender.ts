@@ -10,6 +10,7 @@ import {
   type Transaction,
 } from "../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../errors";
+import { sleep } from "../sleep";
 import { leafContextFor } from "./leafContextFor";
 import type { L2Signer } from "./l2Signer";
 import type { L2Holder, SequencerApi, Receipt } from "./sequencerApi";
@@ -182,7 +183,7 @@ export class L2Sender {
       if (!mayPass || performance.now() >= until) {
         throw unknown ?? new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
       }
-      await new Promise((resolve) => setTimeout(resolve, RESEND_PAUSE_MS));
+      await sleep(RESEND_PAUSE_MS);
     }
   }
 

@@ -1,11 +1,12 @@
 import type { Provider, Signer } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
+import { backoffMs } from "../backoff";
 import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
-import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { typedSignature } from "../keys/typedSignature";
+import { sleep } from "../sleep";
 import type { Fetch } from "../transport/fetch";
 import { exitBytes, fillOffer, type Exit } from "./exit";
 import { L2Account } from "./l2Account";
@@ -110,7 +111,7 @@ export class Layer2 {
     const entry = await this.contracts.deposit(wallet, asset, amount, await wallet.getAddress(), balance);
     while ((await this.sequencer.info()).pending.queue <= entry) {
       signal.throwIfAborted();
-      await pause(POLL_MS, signal);
+      await sleep(POLL_MS, signal);
     }
     return before ?? this.creditedWith(wallet, asset, amount);
   }
@@ -199,7 +200,7 @@ export class Layer2 {
   }
 
   private async claimUnless(isFillEnough: boolean, exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {
-    for (let wait = POLL_MS; ; wait = Math.min(2 * wait, SLOWEST_POLL_MS)) {
+    for (let polls = 0; ; polls++) {
       const fill = await this.contracts.fillOf(exit);
       if (fill.claimed || (isFillEnough && fill.payer !== undefined)) return;
       const proof = await this.sequencer.proof(await this.indexOf(exit), "final");
@@ -212,7 +213,7 @@ export class Layer2 {
         }));
       }
       signal.throwIfAborted();
-      await pause(wait, signal);
+      await sleep(backoffMs(polls, { firstMs: POLL_MS, maxMs: SLOWEST_POLL_MS }), signal);
     }
   }
 

@@ -1,12 +1,12 @@
 import type { MatchPass } from "../../protocol/api/live";
 import { SIT_MS } from "../../protocol/api/lobby";
 import { isLiveTable } from "../../protocol/game/live";
-import { pause } from "../chain/pause";
 import { parseSession } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { seekTable, type Offer, type Seeking } from "../site/lobby";
 import type { FoundTable } from "../site/seatToken";
 import { ServerError, type Server } from "../site/server";
+import { sleep } from "../sleep";
 import { MatchLink } from "./matchLink";
 
 const LOCK = /^0x[0-9a-f]{64}$/;
@@ -152,7 +152,7 @@ class Attempt {
     if (signal.aborted) return false;
     const giveUp = (): void => this.connecting.abort();
     signal.addEventListener("abort", giveUp);
-    await pause(CONNECT_MS, this.connecting.signal);
+    await sleep(CONNECT_MS, this.connecting.signal);
     signal.removeEventListener("abort", giveUp);
     return this.isWaiting && this.link.status === "connected" && !signal.aborted;
   }

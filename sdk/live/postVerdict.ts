@@ -1,8 +1,8 @@
 import { percentsIn } from "../../protocol/game/live";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import { bytesToHex } from "../../protocol/hex";
-import { pause } from "../chain/pause";
 import type { Table } from "../site/table";
+import { sleep } from "../sleep";
 
 /** How long a seat without a share leaves the verdict to the others, so that only one transaction is sent. */
 const LOSER_WAIT_MS = 2_000;
@@ -33,10 +33,10 @@ export async function postVerdict(
 ): Promise<BoardError | undefined> {
   const isNeeded = (): boolean => !signal.aborted && table.view.phase === "playing" && !table.view.isSending;
   // After a reload, the verdict can arrive before the table's session does.
-  while (table.view.phase === "waiting" && !signal.aborted) await pause(LOADING_MS, signal);
+  while (table.view.phase === "waiting" && !signal.aborted) await sleep(LOADING_MS, signal);
 
   const hasShare = percentsIn(verdict)[table.view.seat ?? -1] !== 0;
-  if (isNeeded() && !hasShare) await pause(LOSER_WAIT_MS, signal);
+  if (isNeeded() && !hasShare) await sleep(LOSER_WAIT_MS, signal);
   if (!isNeeded()) return undefined;
 
   const error = await table.play({ move: bytesToHex(verdict) });

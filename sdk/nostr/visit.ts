@@ -4,6 +4,7 @@ import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../.
 import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/nostr/nostr";
 import type { Lock } from "../../protocol/files/scene";
 import { shorten } from "../../protocol/shorten";
+import { sleep } from "../sleep";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
 import { relayInfo } from "./relayInfo";
@@ -36,8 +37,6 @@ export interface VisitHandlers extends Pick<LinkHandlers, "connect" | "server"> 
  * @param origin The origin of the site or mirror, such as `https://play.example`.
  */
 export const joinRelay = (origin: string, handlers: VisitHandlers): Visit => new Visit(origin, handlers);
-
-const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /**
  * One user's session in the virtual world. The user can see other visitors, and be seen by them, after the first call
@@ -109,7 +108,7 @@ export class Visit {
       for (const key of receivers) {
         deliveries.push(this.link.publish(this.link.seal(KINDS.chat, key, text, line)));
         // Yield after each signature, because signing all copies at once would stall rendering.
-        await pause(0);
+        await sleep(0);
       }
     });
     await this.saying;
@@ -220,7 +219,7 @@ export class Visit {
           ]);
         }
         if (delivery === "lost" && this.link.isConnected) break;
-        await pause(PAUSE_MS);
+        await sleep(PAUSE_MS);
       }
       return undefined;
     } finally {

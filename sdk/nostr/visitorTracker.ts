@@ -1,4 +1,5 @@
 import type { Card, Pose } from "../../protocol/nostr/nostr";
+import { sleep } from "../sleep";
 import { allowance } from "./allowance";
 import type { Near } from "./relayLink";
 import { vouchesFor } from "./voucher";
@@ -87,7 +88,7 @@ export class VisitorTracker {
           this.verdicts.set(claimOf(visitor), holds);
           if (holds && this.seen.size > 0) this.report();
         }
-        await new Promise((resolve) => setTimeout(resolve, isAllowed ? 0 : LATER_MS));
+        await sleep(isAllowed ? 0 : LATER_MS);
       }
     } finally {
       this.isChecking = false;

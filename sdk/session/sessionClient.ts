@@ -6,11 +6,11 @@ import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
 import { GAME_ENGINE, type GameEngineAbi } from "../../protocol/abi/gameEngine";
-import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { RuleBook } from "../rules/ruleBook";
 import { withContracts } from "../receivers/receiverRule";
 import { checkReceiver } from "../receivers/requireReceiver";
+import { sleep } from "../sleep";
 
 /** The settings of a game session on layer 1. The creator chooses them, and other players accept them by joining. */
 export interface SessionSettings {
@@ -292,7 +292,7 @@ export class SessionClient {
       } catch (error) {
         options.onError?.(error);
       }
-      await pause(everyMs, signal);
+      await sleep(everyMs, signal);
     }
   }
 }

@@ -10,11 +10,12 @@ import {
 import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
 import { isLiveTable } from "../../protocol/game/live";
 import { hexToBytes } from "../../protocol/hex";
-import { pause } from "../chain/pause";
+import { backoffMs } from "../backoff";
 import { SdkError } from "../errors";
 import { SequencerApi, parseGame, parseSession, type L2Session, type Receipt } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
+import { sleep } from "../sleep";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
 import { after } from "./layer1";
 import type { FoundTable } from "./seatToken";
@@ -113,7 +114,7 @@ export async function seekTable(seeking: Seeking, setupFor: SetupFor): Promise<F
     if (table !== undefined) return table;
     if (failure !== undefined) throw failure;
     seeking.onStage?.("offline");
-    await pause(Math.min(RETRY_MS * 2 ** failures, MAX_PAUSE_MS), seeking.signal);
+    await sleep(backoffMs(failures, { firstMs: RETRY_MS, maxMs: MAX_PAUSE_MS }), seeking.signal);
   }
   return undefined;
 }
@@ -254,7 +255,7 @@ class Seat {
     // The signature covers the table's terms, but not its opener. A wager does not rest on the lobby's word for that.
     let offered = ticket.stake === "0" ? parseSession(offer.table) : undefined;
     const validUntil = now + BigInt(START_SECONDS);
-    for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
+    for (const until = performance.now() + SIT_MS; performance.now() < until; await sleep(RETRY_MS, signal)) {
       const found = offered?.index === index ? offered : await player.api.session(index);
       offered = undefined;
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
@@ -323,7 +324,7 @@ class Seat {
     const { player, ticket } = this.seeking;
     this.leaving ??= player.account.leaveSession(table, player.balance);
     this.leaveUntil ??= performance.now() + LEAVE_MS;
-    const delay = new Promise<false>((resolve) => setTimeout(resolve, RETRY_MS, false));
+    const delay = sleep(RETRY_MS).then(() => false);
     try {
       return await Promise.race([this.leaving.then(() => true), delay]);
     } catch (error) {
@@ -348,7 +349,7 @@ class Seat {
     if (seen !== undefined) return seen;
     return this.seeking.player.api.session(table).catch(async (error: unknown) => {
       if (attempt === READ_ATTEMPTS) throw error;
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      await sleep(RETRY_MS);
       return this.read(table, attempt + 1);
     });
   }

@@ -2,8 +2,9 @@ import type { GameResult } from "../../protocol/api/indexerApi";
 import { RESULT_TOPIC, type ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { wordToHex } from "../../protocol/hex";
 import { tableName } from "../../protocol/layer2/tableName";
-import { pause } from "../chain/pause";
+import { backoffMs } from "../backoff";
 import type { SessionId } from "../layer2/terms";
+import { sleep } from "../sleep";
 import { PostedApi } from "./postedApi";
 import { ask, chainSeconds, type Server } from "./server";
 import { subscribe } from "./siteSocket";
@@ -57,7 +58,7 @@ export async function watch(server: Server, table: Watched, session: SessionId, 
       table.isTold = false;
       if (ended.signal.aborted) return;
       table.poll();
-      await pause(Math.min(RETRY_MS * 2 ** failures, MAX_PAUSE_MS), ended.signal);
+      await sleep(backoffMs(failures, { firstMs: RETRY_MS, maxMs: MAX_PAUSE_MS }), ended.signal);
       if (ended.signal.aborted) return;
     }
   };

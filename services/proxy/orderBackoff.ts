@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as z from "zod";
 import { describeError } from "../../runtime/errors";
+import { backoffMs } from "../../sdk/backoff";
 
 /** Pause after the first failure. Let's Encrypt allows five failed validations per hour. */
 export const FIRST_PAUSE_MS = 15 * 60_000;
@@ -12,7 +13,7 @@ const failuresSchema = z.object({ count: z.int().positive(), lastAt: z.number() 
 type Failures = z.infer<typeof failuresSchema>;
 
 const retryTime = ({ count, lastAt }: Failures): number =>
-  lastAt + Math.min(FIRST_PAUSE_MS * 2 ** (count - 1), MAX_PAUSE_MS);
+  lastAt + backoffMs(count - 1, { firstMs: FIRST_PAUSE_MS, maxMs: MAX_PAUSE_MS, isExact: true });
 
 /** Returns undefined if the file is missing or damaged. */
 function readFailures(path: string): Failures | undefined {

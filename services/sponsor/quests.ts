@@ -13,6 +13,7 @@ import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ReadCache } from "../../runtime/chain/readCache";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
+import { backoffMs } from "../../sdk/backoff";
 import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
 import { lacking, type Counted } from "./questGames";
@@ -260,7 +261,7 @@ export class Quests {
     const player = { quest, owner };
     const counted = JSON.parse(games) as Counted[];
     // Schedule the retry first, so that a claim that throws does not block the others.
-    const pause = Math.min(RETRY_MS * 2 ** Number(tried), HOUR_MS);
+    const pause = backoffMs(Number(tried), { firstMs: RETRY_MS, maxMs: HOUR_MS });
     await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
     if (await this.hasClaimed(player, signal)) return this.finish(player, signal);
     if (this.termsIfRunning(await this.questOf(quest, signal).catch(orRevert)) === undefined) {

@@ -3,12 +3,13 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
+import { backoffMs } from "../../sdk/backoff";
 
 /**
  * Initial and maximum delay before a restart. The delay doubles each time the process exits within a minute of
  * starting.
  */
-const RESTART_MS = { first: 1_000, max: 30_000 } as const;
+const RESTARTS = { firstMs: 1_000, maxMs: 30_000, isExact: true } as const;
 const STABLE_MS = 60_000;
 /**
  * Time that a process gets to shut down before it is killed. The supervisor's own shutdown timeout is one second
@@ -47,12 +48,12 @@ export class ServiceProcess {
   /** Keeps the process running until `signal` aborts, and resolves once it has exited. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, log } = this.deps;
-    for (let pauseMs = 0; !signal.aborted && !this.isFinishing; this.restarts++) {
+    for (let retries = 0; !signal.aborted && !this.isFinishing; this.restarts++) {
       const began = clock.monotonic();
       this.lastEnd = await this.runOnce(signal);
       if (signal.aborted || this.isFinishing) return;
-      const wasStable = clock.monotonic() - began >= STABLE_MS;
-      pauseMs = Math.min(Math.max(wasStable ? 0 : 2 * pauseMs, RESTART_MS.first), RESTART_MS.max);
+      if (clock.monotonic() - began >= STABLE_MS) retries = 0;
+      const pauseMs = backoffMs(retries++, RESTARTS);
       log.error({ service: this.name, reason: this.lastEnd, restartInMs: pauseMs }, "service ended");
       await clock.sleep(pauseMs, signal).catch(() => undefined);
     }

@@ -1,12 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { bytes, fields, quantity } from "../../../runtime/chain/endpoints/quantity";
 import { rejectionOf } from "../../../runtime/chain/logs/logRejection";
+import { backoffMs } from "../../../sdk/backoff";
 import type { SignedTransaction, TransactionCost } from "../../store/repositories/costRepository";
 import type { ChainAccess } from "../chainAccess";
 
 const BLOB_TRANSACTION = 3n;
-/** The pauses after which a rate-limited request is repeated, in milliseconds. */
-const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
+/** How often, and after which pauses, a rate-limited request is repeated. */
+const RETRIES = { count: 5, firstMs: 500, maxMs: 8_000 } as const;
 
 type Response = Readonly<Record<string, unknown>>;
 
@@ -71,12 +72,12 @@ export class CostReader {
 
   private async request(method: string, params: readonly unknown[]): Promise<unknown> {
     const { access, signal } = this;
-    for (const pauseMs of PAUSES_MS) {
+    for (let retries = 0; retries < RETRIES.count; retries++) {
       try {
         return await access.request(method, params, signal);
       } catch (error) {
         if (rejectionOf(error) !== "rate limit") throw error;
-        await delay(pauseMs, undefined, { signal });
+        await delay(backoffMs(retries, RETRIES), undefined, { signal });
       }
     }
     return access.request(method, params, signal);

@@ -1,3 +1,4 @@
+import { backoffMs } from "../../../sdk/backoff";
 import { ContractRevert, RelayerError, describeError } from "../../errors";
 import { linkAbort } from "../../async/abort";
 import { RpcClient } from "./rpc";
@@ -95,7 +96,8 @@ export class Endpoint {
     this.failures += 1;
     this.observe({ kind: "endpoint_failed", endpoint: this.name, reason });
     if (this.failures < FAILURES_BEFORE_PAUSE) return;
-    const milliseconds = this.penaltyMs * Math.min(2 ** (this.failures - FAILURES_BEFORE_PAUSE), LONGEST_PAUSE);
+    const backoff = { firstMs: this.penaltyMs, maxMs: LONGEST_PAUSE * this.penaltyMs, isExact: true };
+    const milliseconds = backoffMs(this.failures - FAILURES_BEFORE_PAUSE, backoff);
     this.pausedUntil = performance.now() + milliseconds;
     const pauses = this.failures - FAILURES_BEFORE_PAUSE + 1;
     this.observe({ kind: "endpoint_paused", endpoint: this.name, milliseconds, pauses, reason });

@@ -1,3 +1,4 @@
+import { backoffMs } from "../../../sdk/backoff";
 import type { Clock } from "../../ports";
 
 export interface PollingPace {
@@ -106,8 +107,8 @@ export class PollSchedule {
     this.idleReads = number > this.last.number ? 0 : this.idleReads + 1;
     this.last = { number, at: beganAt };
     // The chain is slower than the polls, or has stalled.
-    const backoffMs = Math.min(pollMs * 2 ** Math.max(0, this.idleReads - 1), this.hintMs);
-    const waitMs = target === undefined ? Infinity : Math.max(Number(target - number) * pollMs, backoffMs);
+    const idleMs = backoffMs(Math.max(0, this.idleReads - 1), { firstMs: pollMs, maxMs: this.hintMs, isExact: true });
+    const waitMs = target === undefined ? Infinity : Math.max(Number(target - number) * pollMs, idleMs);
     this.changeAt = beganAt + waitMs;
     if (this.hintAt === Infinity) this.hintAsked();
     if (this.lagBlocks > 0 && this.idleReads > 0 && this.idleReads <= MAX_RETRIES) return false;

@@ -1,4 +1,4 @@
-import { pause } from "../pause";
+import { sleep } from "../../sleep";
 import { DIMENSIONS, sizeOf, splitFilter, type BlockRange, type LogFilter, type RequestSize } from "./logFilter";
 import { LogLimits, type Reduction } from "./logLimits";
 import { statedBlocks, type LogRejection } from "./logRejection";
@@ -134,10 +134,10 @@ export class LogPager<Log extends PagedLog> {
       } catch (error) {
         const kind = this.source.rejectionOf(error);
         // Starting over would hit the same rate limit every time, so a page that is partly read waits.
-        if (kind === "rate limit" && responses > 0 && waits++ < MAX_WAITS) await pause(WAIT_MS, signal);
+        if (kind === "rate limit" && responses > 0 && waits++ < MAX_WAITS) await sleep(WAIT_MS, signal);
         else if (kind === "rate limit" || kind === "failed") throw error;
         else if (kind === "rejected" && repeats < MAX_REPEATS && this.limits.hasAccepted(size)) {
-          await pause(this.pauseMs * repeats++, signal);
+          await sleep(this.pauseMs * repeats++, signal);
         }
         // A node prunes its oldest blocks, so fewer blocks help only if the page ends at the newest one.
         else if (kind === "pruned" && draft.order === "oldest first") throw error;

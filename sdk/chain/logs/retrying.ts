@@ -1,4 +1,5 @@
-import { pause } from "../pause";
+import { backoffMs } from "../../backoff";
+import { sleep } from "../../sleep";
 import type { LogRejection } from "./logRejection";
 
 /** Number of attempts before a request counts as failed. */
@@ -28,7 +29,7 @@ export async function retrying<Result>(
     } catch (error) {
       const kind = rejectionOf(error);
       if (kind === "pruned" || attempt >= (kind === "rate limit" ? RATE_LIMITED_ATTEMPTS : attempts)) throw error;
-      await pause(pauseMs * 2 ** (attempt - 1), signal);
+      await sleep(backoffMs(attempt - 1, { firstMs: pauseMs, maxMs: Infinity }), signal);
       signal.throwIfAborted();
     }
   }

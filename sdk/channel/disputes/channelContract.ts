@@ -17,8 +17,8 @@ import { STATE_CHANNELS, type StateChannelsAbi } from "../../../protocol/abi/sta
 import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import { addressOf } from "../../chain/addressOf";
 import { ContractClient } from "../../chain/contractClient";
-import { pause } from "../../chain/pause";
 import { SdkError } from "../../errors";
+import { sleep } from "../../sleep";
 import { ChannelLogs } from "./channelLogs";
 import type { ChannelPhase, ChannelStatus } from "../channelStatus";
 import { withContracts } from "../../receivers/receiverRule";
@@ -167,7 +167,7 @@ export class ChannelContract {
     while (!signal.aborted) {
       const { phase } = await this.status();
       if (phase !== "none" && phase !== "funding") return phase === "open";
-      await pause(everyMs, signal);
+      await sleep(everyMs, signal);
     }
     return false;
   }

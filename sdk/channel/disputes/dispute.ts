@@ -4,9 +4,9 @@ import type { ErrorName } from "../../../protocol/contractAbi";
 import type { ChannelState, SignedClose, SignedState } from "../../../protocol/game/channel";
 import { bytesToHex } from "../../../protocol/hex";
 import { inTime } from "../../chain/inTime";
-import { pause } from "../../chain/pause";
 import { SdkError } from "../../errors";
 import { ANYONE, type Rules } from "../../rules/rules";
+import { sleep } from "../../sleep";
 import type { ChannelContract } from "./channelContract";
 import type { ChannelPhase, ChannelStatus } from "../channelStatus";
 
@@ -212,7 +212,7 @@ export class Dispute {
       } catch (error) {
         options.onError?.(error);
       }
-      await pause(everyMs, signal);
+      await sleep(everyMs, signal);
     }
   }
 

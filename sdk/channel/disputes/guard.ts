@@ -1,6 +1,6 @@
 import type { Signer } from "ethers";
-import { pause } from "../../chain/pause";
 import type { Rules } from "../../rules/rules";
+import { sleep } from "../../sleep";
 import type { ChannelContract } from "./channelContract";
 import { Dispute, type DisputedClient, type DisputeStep } from "./dispute";
 
@@ -50,7 +50,7 @@ export async function guardChannel(
     const dispute = new Dispute(client, contract, rules, sender);
     do {
       await dispute.guard({ everyMs, signal, onStep: (step) => onStep(step, dispute), onError });
-      await pause(everyMs, signal);
+      await sleep(everyMs, signal);
     } while (!signal.aborted && client.needsGuard);
   });
   await Promise.all(guards);

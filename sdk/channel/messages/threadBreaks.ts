@@ -1,3 +1,5 @@
+import { sleep } from "../../sleep";
+
 /** The total time, in milliseconds, that message processing may take before it yields to the event loop. */
 const LONGEST_MS = 20;
 
@@ -21,7 +23,7 @@ export class ThreadBreaks {
   }
 
   private async rest(): Promise<void> {
-    await new Promise<void>((resolve) => setTimeout(resolve, 0));
+    await sleep(0);
     this.busyMs = 0;
   }
 }

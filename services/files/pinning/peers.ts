@@ -4,6 +4,7 @@ import { within } from "../../../runtime/async/abort";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
+import { backoffMs } from "../../../sdk/backoff";
 import { fetchBlock, fetchFile, requestContent } from "../../../sdk/files/fetchFile";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import type { FileStore } from "../store/fileStore";
@@ -11,7 +12,7 @@ import type { Space } from "./space";
 import { keyOf, type Want } from "./want";
 
 /** Initial and maximum delay before a file is retried. The delay doubles with each failure. */
-const PAUSE_MS = { first: 5_000, max: 3_600_000 } as const;
+const BACKOFF = { firstMs: 5_000, maxMs: 3_600_000 } as const;
 /**
  * Time for which a peer's report that it has a file is cached. `page` applies to availability lookups from the web app,
  * and `own` to the replication of the server owner's files.
@@ -78,7 +79,7 @@ export class Peers {
       attempts.set(key, { failures, dueAt });
       if (dueAt > began) return false;
       const isDone = await step();
-      const pause = isDone ? BELIEVED_MS.own : Math.min(PAUSE_MS.first * 2 ** failures, PAUSE_MS.max);
+      const pause = isDone ? BELIEVED_MS.own : backoffMs(failures, BACKOFF);
       attempts.set(key, { failures: isDone ? 0 : failures + 1, dueAt: this.clock.monotonic() + pause });
       return isDone;
     };
@@ -102,7 +103,7 @@ export class Peers {
       }
     }
     this.attempts = attempts;
-    const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.max);
+    const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + BACKOFF.maxMs);
     return { missing: missing.size, waitMs: Math.max(0, next - this.clock.monotonic()) };
   }
 

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { AwsClient } from "aws4fetch";
 import { RelayerError, describeError } from "../../../runtime/errors";
+import { backoffMs } from "../../../sdk/backoff";
 import { limitConnectionReuse } from "../../../sdk/transport/connectionReuse";
 
 /** Time for a request, including its retries. */
@@ -46,7 +47,7 @@ export function s3Client(credentials: S3Credentials): S3Client {
       } catch (error) {
         if (isLast || signal.aborted) throw s3Failed(`does not respond: ${describeError(error)}`, error);
       }
-      await delay(Math.random() * FIRST_BACKOFF_MS * 2 ** attempt);
+      await delay(backoffMs(attempt, { firstMs: FIRST_BACKOFF_MS, maxMs: Infinity }));
     }
   };
 }

@@ -3,8 +3,8 @@ import { FeeData, VoidSigner, WeiPerEther, type Provider, type Signer } from "et
 import { ContractAbi, type Integer } from "../../../protocol/contractAbi";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { ContractClient } from "../../../sdk/chain/contractClient";
-import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
+import { sleep } from "../../../sdk/sleep";
 import { GAS_ESTIMATE, gasLimitOf } from "../chainSupport";
 import { ethers } from "hardhat";
 
@@ -172,10 +172,10 @@ describe("ContractClient", () => {
 describe("pause", () => {
   it("resolves early if its signal aborts before or during the wait", async () => {
     const aborted = new AbortController();
-    const paused = pause(2 ** 30, aborted.signal);
+    const paused = sleep(2 ** 30, aborted.signal);
     aborted.abort();
     await paused;
-    await pause(2 ** 30, aborted.signal);
-    await pause(1, new AbortController().signal);
+    await sleep(2 ** 30, aborted.signal);
+    await sleep(1, new AbortController().signal);
   });
 });

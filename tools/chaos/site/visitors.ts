@@ -1,4 +1,4 @@
-import { pause } from "../../../sdk/chain/pause";
+import { sleep } from "../../../sdk/sleep";
 import type { Actor } from "../actors/actor";
 import { friends } from "./friends";
 import { guests, leaver } from "./newPlayers";
@@ -34,7 +34,7 @@ export class Visitors {
   /** Repeats each user's step until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const lives = Object.entries(this.users).map(async ([name, [step, everyMs]]) => {
-      for (; !signal.aborted; await pause(everyMs, signal)) {
+      for (; !signal.aborted; await sleep(everyMs, signal)) {
         await step().catch((error: Error & { readonly code?: string }) => {
           const key = `${name} ${error.code ?? error.name}`;
           this.rejections.set(key, (this.rejections.get(key) ?? 0) + 1);

@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../../protocol/api/siteNetwork";
+import { sleep } from "../../../sdk/sleep";
 import { isUnavailable, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
@@ -61,7 +62,7 @@ export async function followSite(): Promise<void> {
       failures = (await listen(hasMissed)) ? 0 : failures + 1;
       hasMissed = true;
     }
-    await new Promise((resolve) => setTimeout(resolve, Math.min(STARTING_MS * 2 ** failures, MAX_PAUSE_MS)));
+    await sleep(Math.min(STARTING_MS * 2 ** failures, MAX_PAUSE_MS));
   }
 }
 

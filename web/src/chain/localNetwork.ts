@@ -1,4 +1,5 @@
 import { ask } from "../../../sdk/site/server";
+import { sleep } from "../../../sdk/sleep";
 import { UserFacingError } from "../ui/userFacingError";
 import type { Site } from "./site";
 import { t } from "../ui/language";
@@ -14,7 +15,7 @@ export const passDays = (site: Site, days: number): Promise<void> => runJob(site
 async function runJob({ server }: Site, name: string, body: object): Promise<void> {
   const { job } = await ask<{ readonly job: number }>(server, `/local/${name}`, body);
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await sleep(POLL_MS);
     const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
     if (failure !== undefined) {
       throw new UserFacingError("LOCAL_NETWORK", t("Local network error: {failure}", { failure }));

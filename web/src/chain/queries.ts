@@ -1,5 +1,6 @@
 import { QueryClient, useQuery, type UseQueryOptions } from "@tanstack/preact-query";
 import { useEffect } from "preact/hooks";
+import { sleep } from "../../../sdk/sleep";
 import { isLive, onChange } from "./changes";
 import { invalidateAll } from "./invalidateAll";
 import { readyNetwork, refreshNetwork, server } from "./networkState";
@@ -85,7 +86,7 @@ async function reread(queryKey: readonly unknown[], topic: string): Promise<void
   waiting.add(query);
   await query.promise?.catch(() => undefined);
   const due = query.state.dataUpdatedAt + (topic === "indexer" ? GAP_MS.indexer : GAP_MS.own);
-  await new Promise((resolve) => setTimeout(resolve, due - Date.now()));
+  await sleep(due - Date.now());
   waiting.delete(query);
   await queries.invalidateQueries({ queryKey, exact: true });
 }

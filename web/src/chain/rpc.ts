@@ -1,4 +1,5 @@
 import { ServerError, ask, type Server } from "../../../sdk/site/server";
+import { sleep } from "../../../sdk/sleep";
 
 /** Maximum number of calls that the server accepts in one batch request. */
 const BATCH = 50;
@@ -36,7 +37,7 @@ interface RpcResponse {
 export function batchingRpc(server: Server, path: string): Rpc {
   let open: { readonly calls: object[]; readonly responses: Promise<readonly RpcResponse[]> } | undefined;
   const send = async (calls: readonly object[]): Promise<readonly RpcResponse[]> => {
-    await new Promise((resolve) => setTimeout(resolve));
+    await sleep(0);
     if (open?.calls === calls) open = undefined;
     for (let attempt = 1; ; attempt++) {
       try {
@@ -44,7 +45,7 @@ export function batchingRpc(server: Server, path: string): Rpc {
         return Array.isArray(responses) ? responses : [];
       } catch (error) {
         if ((error as ServerError).code !== "RATE_LIMITED" || attempt === LIMITED.attempts) throw error;
-        await new Promise((resolve) => setTimeout(resolve, LIMITED.waitMs));
+        await sleep(LIMITED.waitMs);
       }
     }
   };

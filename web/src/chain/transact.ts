@@ -1,5 +1,6 @@
 import { ZeroAddress, isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
+import { sleep } from "../../../sdk/sleep";
 import { getNativeBalance, isContract, simulate, type Call, type Chain } from "./chain";
 import { UserFacingError, mayHaveGone, type UserFacingErrorCode } from "../ui/userFacingError";
 import { Journal, type ChainEntry, type Entry, type TextStore } from "./journal";
@@ -211,7 +212,7 @@ async function outcomeOf({ journal, site }: ConnectedAccount, sent: Entry): Prom
     // A failed RPC request says nothing about the transaction, so keep polling.
     const entry = await journal.poll(site, sent.id).catch(() => sent);
     if (entry?.state !== "sent") return entry;
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await sleep(POLL_MS);
   }
 }
 

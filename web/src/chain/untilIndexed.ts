@@ -1,5 +1,6 @@
 import type { IndexedChain } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
+import { sleep } from "../../../sdk/sleep";
 import type { Site } from "./site";
 
 const POLL_MS = 400;
@@ -26,7 +27,7 @@ export async function untilIndexed(
       awaited.delete(chainId);
       hasRead ||= read !== undefined;
     }
-    if (awaited.size > 0) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    if (awaited.size > 0) await sleep(POLL_MS);
   }
   return hasRead;
 }

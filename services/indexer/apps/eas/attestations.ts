@@ -8,12 +8,13 @@ import {
 } from "../../../../protocol/apps/eas/attestations";
 import type { Log } from "../../../../runtime/log/log";
 import type { Clock } from "../../../../runtime/ports";
+import { backoffMs } from "../../../../sdk/backoff";
 import type { IndexerStore } from "../../indexerStore";
 import type { ChainSource } from "../../chainSource";
 
 const AT_ONCE = 16;
-/** Caps the retry delay after a failed call, which doubles from one second up to about an hour. */
-const MAX_DOUBLINGS = 12;
+/** The delay before a failed call is repeated. */
+const BACKOFF = { firstMs: 1_000, maxMs: 3_600_000 } as const;
 
 /**
  * Fetches the content of new EAS attestations, and returns true if more are waiting.
@@ -42,7 +43,7 @@ export async function readAttestations(
       if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value))) {
         continue;
       }
-      const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
+      const due = clock.now() + backoffMs(Number(tries), BACKOFF);
       await inner.query("update indexer_attestations set tries = tries + 1, due = ? where uid = ?", [due, uid]);
     }
   });

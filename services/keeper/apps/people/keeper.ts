@@ -4,6 +4,7 @@ import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedScheduledTx } from "../../../../protocol/apps/people/savingsApi";
 import type { TransactionOutcome } from "../../../../runtime/ports";
 import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
+import { backoffMs } from "../../../../sdk/backoff";
 import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
 import { dutyReserve, requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
 import { BARRED_SAFES_SCHEMA, openBarredSafes, type BarredSafes } from "./barredSafes";
@@ -21,7 +22,7 @@ const RACE_GAS = 60_000n;
 /** Maximum number of attempts per Safe in one round. */
 const ATTEMPTS = 4;
 /** Initial and maximum delay before a skipped scheduled transaction is tried again. The delay doubles each time. */
-const PAUSE_MS = { first: 60_000, max: 3_600_000 } as const;
+const BACKOFF = { firstMs: 60_000, maxMs: 3_600_000 } as const;
 /** Number of attempts, one second apart, to read how an execution changed the keeper's balance. */
 const CHECKS = 20;
 /** Delay between requests for pages of due transactions, because the indexer rate-limits each IP address. */
@@ -38,7 +39,7 @@ export interface SavingsDeps extends Pick<KeeperDeps, "request" | "txManager" | 
 }
 
 interface Pause {
-  readonly ms: number;
+  readonly retries: number;
   readonly until: number;
 }
 
@@ -69,9 +70,10 @@ export class Keeper {
           continue;
         }
         attempts.set(safe, count + 1);
-        const ms = Math.min(pause === undefined ? PAUSE_MS.first : 2 * pause.ms, PAUSE_MS.max);
+        const retries = pause === undefined ? 0 : pause.retries + 1;
+        const until = clock.monotonic() + backoffMs(retries, BACKOFF);
         // Save the delay now, so that the next round gets further if this one ends early.
-        for (const each of [pauses, this.pauses]) each.set(name, { ms, until: clock.monotonic() + ms });
+        for (const each of [pauses, this.pauses]) each.set(name, { retries, until });
         const reason = await this.attempt(scheduledTx, signal);
         if (reason !== undefined) log.debug({ safe, txId, reason }, "scheduled transaction skipped");
       }

@@ -1,6 +1,7 @@
 import { KEEPER_PATH } from "../../../../protocol/api/keeper";
 import { consentData, pollSecretData } from "../../../../protocol/apps/polls/polls";
 import { ServerError, ask } from "../../../../sdk/site/server";
+import { sleep } from "../../../../sdk/sleep";
 import type { Fetch } from "../../../../sdk/transport/fetch";
 import type { OwnerSecret } from "../../account/ownerSecret";
 import type { Call } from "../../chain/chain";
@@ -120,7 +121,7 @@ export const hasVoted = (user: ConnectedAccount, pollId: string): boolean =>
  */
 async function requireCounted(site: Site, { pollId, choices }: Poll, choice: number): Promise<void> {
   for (const pauseMs of RECOUNTS_MS) {
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    await sleep(pauseMs);
     if (Number((await readPoll(site, pollId))?.choices[choice]?.count) > Number(choices[choice]?.count)) return;
   }
   throw new UserFacingError("NOT_COUNTED", t("Your vote has not appeared yet. Send it again, or try another site."));

@@ -1,4 +1,5 @@
 import { ServerError, ask, type Server } from "../../../../../sdk/site/server";
+import { sleep } from "../../../../../sdk/sleep";
 import { Unavailable, type Prover } from "./proof";
 import { t } from "../../../ui/language";
 
@@ -12,7 +13,7 @@ const ATTEMPTS = 80;
  */
 const REPLAY_MS = 120_000;
 
-const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+const pause = (): Promise<void> => sleep(PAUSE_MS);
 
 /** Creates a prover that fetches its data from the indexer API of the web server, retrying when it is rate limited. */
 export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "site" | "trust" | "report">): Prover {

@@ -6,6 +6,7 @@ import { nameCommitment, nameConsent } from "../../../../../protocol/apps/people
 import { labelsOf, nodeOf } from "../../../../../protocol/names";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { ask, type ServerError } from "../../../../../sdk/site/server";
+import { sleep } from "../../../../../sdk/sleep";
 import { timeOf } from "../../../chain/chain";
 import { UserFacingError, reworded, type Sentences } from "../../../ui/userFacingError";
 import type { FreeNames } from "../../../chain/webApps";
@@ -64,7 +65,7 @@ async function until(isDone: () => Promise<boolean>, everyMs = POLL_MS): Promise
     if (polls === MAX_POLLS) {
       throw new UserFacingError("LATE", t("This is taking longer than usual. Check again in a few minutes."));
     }
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    await sleep(everyMs);
   }
 }
 

@@ -1,8 +1,10 @@
 import { isRoot, leavesOf } from "../../../../../protocol/files/cid";
+import { backoffMs } from "../../../../../sdk/backoff";
+import { sleep } from "../../../../../sdk/sleep";
 
 const PARALLEL_BLOCKS = 3;
-/** The pause before each retry of a block. Together they outlast the ten seconds over which the proxy counts requests. */
-const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
+/** The retries of a block. Together, their pauses outlast the ten seconds over which the proxy counts requests. */
+const RETRIES = { count: 5, firstMs: 500, maxMs: 8_000 } as const;
 /** The time limit for one block, which allows for about 10 kB per second. */
 const BLOCK_MS = 100_000;
 
@@ -13,9 +15,9 @@ async function fetchBlock(cid: string, signal: AbortSignal): Promise<ArrayBuffer
     const response = await fetch(`/ipfs/${cid}?gzip`, limit).catch(() => undefined);
     const bytes = await response?.arrayBuffer().catch(() => undefined);
     if (response?.ok && bytes !== undefined) return bytes;
-    const pauseMs = [404, 410].includes(response?.status ?? 0) ? undefined : PAUSES_MS[attempt];
-    if (pauseMs === undefined) throw new Error(`cannot download block ${cid}`);
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    const isGone = [404, 410].includes(response?.status ?? 0);
+    if (isGone || attempt === RETRIES.count) throw new Error(`cannot download block ${cid}`);
+    await sleep(backoffMs(attempt, RETRIES));
   }
 }
 

@@ -8,6 +8,7 @@ import { LocalTable } from "../../../../../sdk/board/localTable";
 import { botMove } from "../../../../../sdk/bots/botMove";
 import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../../../sdk/rules/rules";
+import { sleep } from "../../../../../sdk/sleep";
 import { botName } from "../../../account/knownNames";
 import { t } from "../../../ui/language";
 import { placeOf } from "../table/place";
@@ -101,7 +102,7 @@ function useLocalGame({ game: { code, callGas, path }, level, saved }: RoundProp
     let isCurrent = true;
     const play = async (position: Position, at: number): Promise<void> => {
       const move = await botMove(position, { path, rules, level });
-      if (move?.isChoice) await new Promise((resolve) => setTimeout(resolve, THINKING_MS));
+      if (move?.isChoice) await sleep(THINKING_MS);
       if (move !== undefined && isCurrent) await playAs(at + 1, move);
     };
     Promise.all(positions?.slice(1).map(play) ?? []).catch(fail);

@@ -1,4 +1,5 @@
 import { ZeroAddress } from "ethers";
+import { sleep } from "../../../../../sdk/sleep";
 import { getNativeBalance } from "../../../chain/chain";
 import { requireDepositRoom } from "../../../chain/depositRoom";
 import { accountsOf, balancesIn, depositFee, partsOf, totalOf, type Balance } from "../../../chain/layer2";
@@ -149,7 +150,7 @@ async function until(isDone: () => Promise<boolean>, { signal, report }: Progres
     if (polls === POLL.untilLate) {
       report(t("This is taking longer than usual. You can close this and follow it on the Wallet page."));
     }
-    await new Promise((resolve) => setTimeout(resolve, polls < POLL.untilLate ? POLL.ms : POLL.lateMs));
+    await sleep(polls < POLL.untilLate ? POLL.ms : POLL.lateMs);
     signal.throwIfAborted();
   }
   signal.throwIfAborted();

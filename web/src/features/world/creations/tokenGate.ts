@@ -4,6 +4,7 @@ import { lockFile, unlockFile } from "../../../../../sdk/nostr/lock";
 import { RelayError } from "../../../../../sdk/nostr/relayError";
 import { relayInfo } from "../../../../../sdk/nostr/relayInfo";
 import { joinRelay, type Visit } from "../../../../../sdk/nostr/visit";
+import { sleep } from "../../../../../sdk/sleep";
 import { requireAccount } from "../../../account/connectedAccount";
 import { UserFacingError } from "../../../ui/userFacingError";
 import type { ConnectedAccount } from "../../../chain/transact";
@@ -89,7 +90,7 @@ export async function modelOf(
         ) {
           await buy(user);
         } else {
-          await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+          await sleep(PAUSE_MS);
         }
       }
     }
