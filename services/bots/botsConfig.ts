@@ -2,6 +2,7 @@ import * as z from "zod";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import type { L2Venue } from "../../sdk/layer2/l2Domain";
+import { portSetting } from "../site/sharedSettings";
 
 /** Schema of the bots service's own settings, documented in `../config.example.yaml`. */
 export const botsSettings = z.strictObject({
@@ -11,6 +12,8 @@ export const botsSettings = z.strictObject({
     .max(2_000, "must be at most 2000")
     .default(200),
 });
+
+export const botsSection = botsSettings.extend({ port: portSetting }).prefault({});
 
 /** Configuration of the bots service. Its keys control no funds. */
 export interface BotsConfig extends Readonly<z.output<typeof botsSettings>>, Listening {

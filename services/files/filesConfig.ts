@@ -4,6 +4,7 @@ import { publicHttpUrl } from "../../relayer/config/configSchema";
 import { addressSetting } from "../../runtime/config/values";
 import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { Listening } from "../../runtime/http/listen";
+import { portSetting } from "../site/sharedSettings";
 
 const ORIGIN = "expected an origin without path or password, such as https://play.example";
 const DENIED = 'expected a CID, a creation ID or a quoted parcel such as "3,-2"';
@@ -48,6 +49,8 @@ export const filesSettings = z.strictObject({
     })
     .optional(),
 });
+
+export const filesSection = filesSettings.extend({ port: portSetting }).prefault({});
 
 export interface FilesConfig extends Readonly<z.output<typeof filesSettings>>, Listening, SharesDisk {
   readonly directory: string;

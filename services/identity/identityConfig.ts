@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { secureUrl } from "../../protocol/game/manifest";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import { portSetting } from "../site/sharedSettings";
 
 const text = z.string().min(1);
 
@@ -19,6 +20,8 @@ export const identitySettings = z.strictObject({
     })
     .optional(),
 });
+
+export const identitySection = identitySettings.extend({ port: portSetting }).prefault({});
 
 export interface IdentityConfig extends Readonly<z.output<typeof identitySettings>> {
   /** The origin of the web app. If absent, it is taken from the `Host` header of each request. */

@@ -8,6 +8,7 @@ import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc"
 import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import { portSetting } from "../site/sharedSettings";
 
 /** Schema of the indexer's own settings, documented in `../config.example.yaml`. */
 export const indexerSettings = z.strictObject({
@@ -17,6 +18,8 @@ export const indexerSettings = z.strictObject({
   replayDays: z.int().min(1).default(8),
   layer2Days: z.int().min(1).default(30),
 });
+
+export const indexerSection = indexerSettings.extend({ port: portSetting }).prefault({});
 
 /**
  * Builds the indexer's configuration for one chain.

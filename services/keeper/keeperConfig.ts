@@ -1,7 +1,11 @@
+import * as z from "zod";
 import type { ChainConfig } from "../../relayer/config/config";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
+import { portSetting, senderSetting } from "../site/sharedSettings";
+
+export const keeperSection = z.strictObject({ sender: senderSetting, port: portSetting }).optional();
 
 export interface KeeperConfig extends Listening {
   /** The home chain. */

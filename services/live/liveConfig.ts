@@ -1,10 +1,13 @@
 import * as z from "zod";
 import type { Listening } from "../../runtime/http/listen";
+import { portSetting } from "../site/sharedSettings";
 
 /** Schema of the referee's own settings, documented in `../config.example.yaml`. */
 export const liveSettings = z.strictObject({
   maxRooms: z.int("expected a whole number").min(1, "must be at least 1").max(500, "must be at most 500").default(150),
 });
+
+export const liveSection = liveSettings.extend({ port: portSetting }).prefault({});
 
 /** Configuration of the referee of real-time matches. It has no key and no database. */
 export interface LiveConfig extends Readonly<z.output<typeof liveSettings>>, Listening {

@@ -4,6 +4,7 @@ import { httpUrl } from "../../relayer/config/configSchema";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import { portSetting } from "../site/sharedSettings";
 
 const count = z.int("expected a whole number").min(1).max(1_000);
 
@@ -19,6 +20,8 @@ export const nostrSettings = z.strictObject({
   joins: z.array(httpUrl).max(16).default([]),
   keyFile: z.string().min(1).optional(),
 });
+
+export const nostrSection = nostrSettings.extend({ port: portSetting }).prefault({});
 
 export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
   /** Path of the key server's secret key file, which is created if it does not exist. */

@@ -37,6 +37,8 @@ export const proxySettings = z.strictObject({
   haproxyConfig: z.string().min(1).optional(),
 });
 
+export const proxySection = proxySettings.prefault({});
+
 /** How lego obtains a certificate. */
 export interface AcmeConfig {
   readonly email: string;

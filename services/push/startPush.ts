@@ -5,14 +5,13 @@ import { repeat } from "../../runtime/async/loop";
 import { anonymousClient, type Client } from "../../runtime/http/client";
 import { fetchFor } from "../../runtime/http/fetchFor";
 import { createHttpApi } from "../../runtime/http/httpApi";
-import { listen, type Listening } from "../../runtime/http/listen";
+import { listen } from "../../runtime/http/listen";
 import type { Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import type { Clock } from "../../runtime/ports";
 import { migrate } from "../../runtime/sql/migrate";
 import { openEngine } from "../../runtime/sql/openEngine";
-import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
@@ -23,6 +22,7 @@ import { SequencerFeed } from "../web/sequencerFeed";
 import { ClaimDelay } from "./claimDelay";
 import { DeadlineWatcher } from "./deadlineWatcher";
 import { invitationCalls } from "./invitationCalls";
+import type { PushConfig } from "./pushConfig";
 import { pushContact } from "./pushContact";
 import { PushMetrics } from "./pushMetrics";
 import { addPushRoutes } from "./pushRoutes";
@@ -41,26 +41,6 @@ const DEADLINES_MS = 15_000;
 const SWEEP_MS = 600_000;
 /** Each game's rules have an EVM instance of their own. */
 const CACHED_RULES = 32;
-
-/** Configuration of the push service. It contains no key that can spend funds. */
-export interface PushConfig extends Listening {
-  readonly store: StoreLocation;
-  /** The file from which the key that encrypts the secrets in the store is derived. */
-  readonly secretsKeyFile: string;
-  /** The web server's database of invitations. */
-  readonly invitations: StoreLocation;
-  /** The push services to which notifications may be sent. See `findPushHost`. */
-  readonly hosts: readonly string[];
-  /** The origin at which players reach the web app. */
-  readonly origin: string | undefined;
-  /** URLs of the sequencer, and of the site's web server and indexer. */
-  readonly sequencer: string;
-  readonly web: string;
-  readonly indexer: string;
-  /** Reverse proxies whose `X-Forwarded-For` is trusted. */
-  readonly proxies: readonly string[];
-  readonly tokenSecretFile?: string | undefined;
-}
 
 /** Starts the service that sends Web Push notifications. Throws CONFIG_INVALID if its port cannot be used. */
 export async function startPush(

@@ -4,6 +4,7 @@ import { labelFault } from "../../protocol/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { nativeAmount } from "../../runtime/config/values";
+import { portSetting, postgresSetting, senderSetting } from "../site/sharedSettings";
 
 const PERCENT = "must be greater than 0 and at most 100";
 
@@ -32,6 +33,12 @@ export const sponsorSettings = z.strictObject({
     .min(1, "must be at least 1")
     .max(600, "must be at most 600")
     .default(60),
+});
+
+export const sponsorSection = sponsorSettings.extend({
+  sender: senderSetting,
+  port: portSetting,
+  postgres: postgresSetting,
 });
 
 export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>> {

@@ -8,35 +8,39 @@ import { parseTime } from "../../protocol/input/time";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
-import {
-  documentSchema,
-  httpUrl,
-  publicHttpUrl,
-  sequencerSchema,
-  type ConfigFile,
-} from "../../relayer/config/configSchema";
+import { documentSchema, httpUrl, publicHttpUrl, type ConfigFile } from "../../relayer/config/configSchema";
 import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
 import { RESTORE_MARKER } from "../../runtime/backup/restoreMarker";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { KeySource } from "../../runtime/config/keystore";
 import { configError, loadSettings, parseSettings } from "../../runtime/config/settings";
-import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { addressSetting, nativeAmount, textSetting } from "../../runtime/config/values";
 import type { Listening } from "../../runtime/http/listen";
-import { botsSettings, type BotsConfig } from "../bots/botsConfig";
-import { filesSettings, type FilesConfig } from "../files/filesConfig";
-import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
+import type { BotsConfig } from "../bots/botsConfig";
+import { BOTS } from "../bots/declaration";
+import { FILES } from "../files/declaration";
+import type { FilesConfig } from "../files/filesConfig";
+import { IDENTITY } from "../identity/declaration";
+import type { IdentityConfig } from "../identity/identityConfig";
 import { sequencerBytesOf } from "../../relayer/app/checks/diskChecks";
-import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
+import { INDEXER } from "../indexer/declaration";
+import { indexerChainOf, type IndexerConfig } from "../indexer/indexerConfig";
+import { KEEPER } from "../keeper/declaration";
 import type { KeeperConfig } from "../keeper/keeperConfig";
-import { liveSettings, type LiveConfig } from "../live/liveConfig";
-import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
-import { proxySettings } from "../proxy/proxyConfig";
-import { pushHosts } from "../push/pushEndpoint";
-import type { PushConfig } from "../push/startPush";
+import { LIVE } from "../live/declaration";
+import type { LiveConfig } from "../live/liveConfig";
+import { NOSTR } from "../nostr/declaration";
+import type { StorageConfig, NostrConfig } from "../nostr/nostrConfig";
+import { PROXY } from "../proxy/declaration";
+import { PUSH } from "../push/declaration";
+import type { PushConfig } from "../push/pushConfig";
+import { SEQUENCER } from "../sequencer/declaration";
+import { SPONSOR } from "../sponsor/declaration";
+import { WEB } from "../web/declaration";
 import { ESSENTIAL_CONTRACTS } from "../web/essentialCalls";
-import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
-import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
+import { WEB_APP_DIRECTORY, type WebConfig } from "../web/webConfig";
+import type { SponsorConfig } from "../sponsor/sponsorConfig";
+import { SUPERVISOR } from "./declaration";
 import { hostOn, layoutOf, machinesSchema, type Layout } from "./machines";
 import { requireSeparateOrigins } from "./siteOrigins";
 import { visitorProviders, type VisitorProvider } from "./visitorProviders";
@@ -58,16 +62,13 @@ export const SQLITE_FILES = {
 } as const;
 
 const LOOPBACK = "127.0.0.1";
-const PORT = "expected a port from 1 to 65535";
-const port = z.int(PORT).min(1, PORT).max(65_535, PORT);
-const listening = { host: z.string().min(1).default(LOOPBACK), port: port.optional() };
 const postgres = z.string().min(1).optional();
 const label = z.string().min(1).max(40);
 const publicOrigin = secureUrl.refine(
   (url) => URL.parse(url)?.origin === url,
   "expected an origin without a path, such as https://play.example",
 );
-const { chains, sender, peers, logLevel, rollup } = documentSchema.shape;
+const { chains, peers, logLevel, rollup } = documentSchema.shape;
 
 const token = z.strictObject({
   symbol: label,
@@ -109,10 +110,6 @@ export const siteChainSchema = chains.element.extend({
   lockboxes: z.array(addressSetting).default([]),
 });
 
-const ownSequencer = sequencerSchema
-  .omit({ directory: true, origin: true, wagers: true })
-  .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies, url: publicHttpUrl.optional() });
-
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
 export const siteSchema = z.strictObject({
   name: label.optional(),
@@ -131,29 +128,19 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: addressSetting.optional(),
   tokens: z.array(token).default([]),
-  // The other services use the 14 ports after this one by default.
-  web: webSettings
-    .extend({
-      ...listening,
-      port: port.max(65_521).default(7_480),
-      totalCallsPerSecond: webSettings.shape.totalCallsPerSecond.unwrap().optional(),
-    })
-    .prefault({}),
-  proxy: proxySettings.prefault({}),
-  monitor: z.strictObject(listening).prefault({}),
-  sequencer: z.union(
-    [publicHttpUrl, ownSequencer],
-    "expected an object with a sender, or the URL of another site's sequencer",
-  ),
-  indexer: indexerSettings.extend({ port: listening.port }).prefault({}),
-  sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
-  keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
-  files: filesSettings.extend({ port: listening.port }).prefault({}),
-  nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
-  identity: identitySettings.extend({ port: listening.port }).prefault({}),
-  push: z.strictObject({ port: listening.port, hosts: pushHosts }).prefault({}),
-  bots: botsSettings.extend({ port: listening.port }).prefault({}),
-  live: liveSettings.extend({ port: listening.port }).prefault({}),
+  monitor: SUPERVISOR.settings,
+  web: WEB.settings,
+  proxy: PROXY.settings,
+  sequencer: SEQUENCER.settings,
+  indexer: INDEXER.settings,
+  sponsor: SPONSOR.settings,
+  keeper: KEEPER.settings,
+  files: FILES.settings,
+  nostr: NOSTR.settings,
+  identity: IDENTITY.settings,
+  push: PUSH.settings,
+  bots: BOTS.settings,
+  live: LIVE.settings,
   pollMs: rollup.unwrap().shape.pollMs,
   snapshotHours: rollup.unwrap().shape.snapshotHours,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
@@ -567,7 +554,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
   const NO_ROLES = documentSchema.shape.roles.parse({});
   return (
     name: "sequencer" | "sponsor" | "keeper",
-    given: z.output<typeof ownSequencer> | Pick<SiteFile["sponsor"], "sender">,
+    given: Exclude<SiteFile["sequencer"], string> | Pick<SiteFile["sponsor"], "sender">,
     { host, port }: Listening,
     store: ConfigFile["store"] = { sqlite: join(directory, SQLITE_FILES[name]) },
   ): RelayerConfig => {

@@ -6,6 +6,7 @@ import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { BUILD_FOLDER } from "../../runtime/installation";
+import { WEB_PORT, hostSetting, portNumber } from "../site/sharedSettings";
 
 /** Folder of the built web app, both in a checkout and in a release archive. */
 export const WEB_APP_DIRECTORY = resolve(BUILD_FOLDER, "web");
@@ -33,6 +34,14 @@ export const webSettings = z.strictObject({
     .max(10_000, "must be at most 10000")
     .default(200),
 });
+
+export const webSection = webSettings
+  .extend({
+    host: hostSetting,
+    port: portNumber.max(65_521).default(WEB_PORT),
+    totalCallsPerSecond: webSettings.shape.totalCallsPerSecond.unwrap().optional(),
+  })
+  .prefault({});
 
 /** Configuration of the web process. It has no private keys. */
 export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Listening {

@@ -1,0 +1,15 @@
+import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { identitySection } from "./identityConfig";
+
+export const IDENTITY = {
+  name: "identity",
+  description: "sign players in to games on other origins, as an OpenID provider",
+  settings: identitySection,
+  role: "web",
+  portOffset: 8,
+  ready: "/health",
+  store: {
+    description: "Linked logins, the records of the OpenID provider, and its encrypted secrets.",
+    sqlite: "identity/identity.sqlite",
+  },
+} as const satisfies ServiceDeclaration;

@@ -1,0 +1,17 @@
+import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { keeperSection } from "./keeperConfig";
+
+export const KEEPER = {
+  name: "keeper",
+  description: "forward game revenue, execute due savings payments and passed proposals, and submit secret votes",
+  settings: keeperSection,
+  role: "web",
+  portOffset: 7,
+  ready: "/health",
+  store: {
+    description:
+      "Its transactions and the data of its jobs, such as the ballots that it has yet to submit. It always uses " +
+      "SQLite.",
+    sqlite: "keeper/store.sqlite",
+  },
+} as const satisfies ServiceDeclaration;
