@@ -1,14 +1,12 @@
-import { Gauge, Registry } from "prom-client";
+import { Registry } from "prom-client";
 import { BUILD } from "../version";
+import { BUILD_METRICS } from "./declared/server";
+import { metricsClass } from "./metricsClass";
+
+const BuildMetrics = metricsClass(BUILD_METRICS);
 
 /** Adds the metric that identifies the running build to a registry, and returns that registry. */
 export function withBuildInfo(registry = new Registry()): Registry {
-  const gauge = new Gauge({
-    name: "gamenet_build_info",
-    help: "Always 1. Its labels give the version and commit of the running program",
-    labelNames: ["version", "commit"],
-    registers: [registry],
-  });
-  gauge.set(BUILD, 1);
+  new BuildMetrics(registry).build.set(BUILD, 1);
   return registry;
 }

@@ -1,48 +1,24 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Server } from "node:http";
-import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from "prom-client";
+import { Registry, collectDefaultMetrics, type Gauge } from "prom-client";
 import { socketUsages } from "../http/socketUsage";
 import { withBuildInfo } from "./buildInfo";
+import { HTTP_METRICS } from "./declared/server";
+import { metricsClass } from "./metricsClass";
 
-/** Buckets of request latency, in seconds. */
-const LATENCY_BUCKETS = [0.005, 0.025, 0.1, 0.25, 1, 2.5, 10];
 /** The `route` label of requests that match no route. Their URLs are not used, because a client chooses them. */
 const UNMATCHED = "unmatched";
 const FORWARDING_HEADERS = ["x-forwarded-for", "forwarded", "x-real-ip"];
-const SOCKET_GAUGES = [
-  ["websocket_connections", "open", "Open WebSockets that count against a setting"],
-  ["websocket_connections_peak", "peak", "Highest number of those WebSockets since the process started"],
-  ["websocket_connections_limit", "limit", "Number of WebSockets that the setting allows"],
-] as const;
 
 /** The request counts, errors, latencies and WebSockets of an HTTP server. */
-export class HttpMetrics {
-  private readonly requests: Counter<"route" | "status">;
-  private readonly latency: Histogram<"route">;
+export class HttpMetrics extends metricsClass(HTTP_METRICS) {
   private readonly servers: Server[] = [];
 
-  constructor(readonly registry = new Registry()) {
-    this.requests = new Counter({
-      name: "http_requests_total",
-      help: "HTTP requests by route and response status",
-      labelNames: ["route", "status"],
-      registers: [registry],
-    });
-    this.latency = new Histogram({
-      name: "http_request_duration_seconds",
-      help: "Time from receiving an HTTP request until its response has been sent",
-      labelNames: ["route"],
-      buckets: LATENCY_BUCKETS,
-      registers: [registry],
-    });
-    for (const [name, field, help] of SOCKET_GAUGES) {
-      const collect = (): void => {
-        for (const usage of this.servers.flatMap(socketUsages)) {
-          gauge.labels(usage.path, usage.setting).set(usage[field]);
-        }
-      };
-      const gauge = new Gauge({ name, help, labelNames: ["path", "setting"], registers: [registry], collect });
-    }
+  constructor(registry?: Registry) {
+    super(registry);
+    this.reportSockets(this.sockets, "open");
+    this.reportSockets(this.socketsPeak, "peak");
+    this.reportSockets(this.socketsLimit, "limit");
   }
 
   /** Records every request that a server answers. */
@@ -53,6 +29,14 @@ export class HttpMetrics {
       this.requests.inc({ route, status: reply.statusCode });
       this.latency.observe({ route }, reply.elapsedTime / 1_000);
     });
+  }
+
+  /** Sets a gauge to one field of the servers' WebSocket usage whenever prom-client collects it. */
+  private reportSockets(gauge: Gauge<"path" | "setting">, field: "open" | "peak" | "limit"): void {
+    const collect = (): void => {
+      for (const usage of this.servers.flatMap(socketUsages)) gauge.labels(usage.path, usage.setting).set(usage[field]);
+    };
+    Object.assign(gauge, { collect });
   }
 }
 

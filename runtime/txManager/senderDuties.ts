@@ -14,20 +14,26 @@ import type { SenderStatus } from "./senderLease";
  * the holder does better, so that an outage of the sequencer, for example, does not prevent all handovers.
  */
 export const SENDER_DUTIES = {
-  /** Verify the chain's final block, and keep up with the account's other processes. */
-  read: { isEssential: true },
-  /** Get transactions signed. */
-  sign: { isEssential: true },
-  /** Store a transaction, and get a transaction pool to accept it. */
-  broadcast: { isEssential: true },
-  /** Get a transaction mined that offers the market price, and read its receipt. */
-  mine: { isEssential: true },
-  /** Complete the steps of every loop that runs only in the holder, such as deliveries and channel responses. */
-  work: { isEssential: true },
-  /** Execute the rollup's batches up to the final block, if the process follows the rollup on this chain. */
-  follow: { isEssential: false },
-  /** Reach the sequencer, if the process is a sponsor. */
-  sequencer: { isEssential: false },
+  read: {
+    description: "Verify the chain's final block, and keep up with the account's other processes.",
+    isEssential: true,
+  },
+  sign: { description: "Get transactions signed.", isEssential: true },
+  broadcast: { description: "Store a transaction, and get a transaction pool to accept it.", isEssential: true },
+  mine: {
+    description: "Get a transaction mined that offers the market price, and read its receipt.",
+    isEssential: true,
+  },
+  work: {
+    description:
+      "Complete the steps of every loop that runs only in the holder, such as deliveries and channel responses.",
+    isEssential: true,
+  },
+  follow: {
+    description: "Execute the rollup's batches up to the final block, if the process follows the rollup on this chain.",
+    isEssential: false,
+  },
+  sequencer: { description: "Reach the sequencer, if the process is a sponsor.", isEssential: false },
 } as const;
 
 export type SenderDuty = keyof typeof SENDER_DUTIES;

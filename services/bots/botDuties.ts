@@ -5,13 +5,18 @@ import type { Clock } from "../../runtime/ports";
 /**
  * Everything that the holder of a table's lease must be able to do. Handovers, metrics and alerts are derived from this
  * list. A holder that cannot write to the database at all loses its leases anyway.
- * - `start`: seat the bots, load the game's rules from the web server, and keep the game's loops running.
- * - `read`: get responses from the sequencer.
- * - `move`: choose each move, store it, and get the sequencer to execute it.
  */
-export const BOT_DUTIES = ["start", "read", "move"] as const;
+export const BOT_DUTIES = {
+  start: {
+    description: "Seat the bots, load the game's rules from the web server, and keep the game's loops running.",
+  },
+  read: { description: "Get responses from the sequencer." },
+  move: { description: "Choose each move, store it, and get the sequencer to execute it." },
+} as const;
 
-export type BotDuty = (typeof BOT_DUTIES)[number];
+export type BotDuty = keyof typeof BOT_DUTIES;
+
+export const BOT_DUTY_NAMES = Object.keys(BOT_DUTIES) as readonly BotDuty[];
 
 /** How a running game is going. */
 export interface GameStatus {

@@ -1,12 +1,5 @@
-import { Counter, Registry } from "prom-client";
+import { metricsClass } from "../../runtime/metrics/metricsClass";
+import { BOTS_METRICS } from "./declaredMetrics";
 
 /** The metrics of the bots service. */
-export class BotsMetrics {
-  readonly registry = new Registry();
-  readonly dutyFailing = new Counter({
-    name: "bots_duty_failing_seconds_total",
-    help: "Time for which this process has failed at a duty at any of its tables",
-    labelNames: ["duty"],
-    registers: [this.registry],
-  });
-}
+export class BotsMetrics extends metricsClass(BOTS_METRICS) {}

@@ -14,7 +14,7 @@ import { openEngine } from "../../runtime/sql/openEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { SdkError } from "../../sdk/errors";
 import { ServerError } from "../../sdk/site/server";
-import { BOT_DUTIES } from "./botDuties";
+import { BOT_DUTY_NAMES } from "./botDuties";
 import { BotHost, botsUnavailable } from "./botHost";
 import { loadBots } from "./botKeys";
 import type { BotsConfig } from "./botsConfig";
@@ -41,7 +41,7 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
   const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
   const { registry, dutyFailing } = new BotsMetrics();
   const countFailures = (): void => {
-    for (const duty of BOT_DUTIES) dutyFailing.inc({ duty }, host.isFailing(duty) ? CLAIM_MS / 1_000 : 0);
+    for (const duty of BOT_DUTY_NAMES) dutyFailing.inc({ duty }, host.isFailing(duty) ? CLAIM_MS / 1_000 : 0);
   };
   serveMetrics(app, registry);
   const rate = new ClientRateLimit(RATE, clock);

@@ -1,21 +1,15 @@
-import { Counter, Registry } from "prom-client";
 import type { Log } from "../../runtime/log/log";
+import { metricsClass } from "../../runtime/metrics/metricsClass";
+import { PUSH_METRICS } from "./declaredMetrics";
 
 const RESULTS = ["sent", "gone", "failed"] as const;
 /** The labels of endpoints that `push.hosts` does not allow. Their hosts are not used, because a client chooses them. */
 const UNLISTED = { host: "unlisted", result: "failed" } as const;
 
 /** Counts the results of notifications for each entry of `push.hosts`. */
-export class PushMetrics {
-  readonly registry = new Registry();
-  private readonly notifications = new Counter({
-    name: "push_notifications_total",
-    help: "Notifications by entry of push.hosts and result. The host `unlisted` also counts rejected subscriptions",
-    labelNames: ["host", "result"],
-    registers: [this.registry],
-  });
-
+export class PushMetrics extends metricsClass(PUSH_METRICS) {
   constructor(hosts: readonly string[] = []) {
+    super();
     // Prometheus sees an increase only in a series that existed before.
     for (const host of hosts) for (const result of RESULTS) this.notifications.inc({ host, result }, 0);
     this.notifications.inc(UNLISTED, 0);

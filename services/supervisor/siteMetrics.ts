@@ -1,12 +1,8 @@
-import { Counter, Gauge, Registry } from "prom-client";
+import { metricsClass } from "../../runtime/metrics/metricsClass";
+import { SITE_METRICS } from "./declared/metrics";
 
 /** The supervisor's own metrics. */
-export class SiteMetrics {
-  readonly registry = new Registry();
-  private readonly common = { labelNames: ["service"], registers: [this.registry] };
-  readonly ready = new Gauge({ name: "site_service_ready", help: "1 if the service is ready", ...this.common });
-  readonly restarts = new Counter({ name: "site_service_restarts_total", help: "Restarts", ...this.common });
-}
+export class SiteMetrics extends metricsClass(SITE_METRICS) {}
 
 /** Merges the services' metrics in Prometheus text format, and adds a `service` label to each sample. */
 export function mergeMetrics(texts: Iterable<readonly [service: string, text: string]>): string {

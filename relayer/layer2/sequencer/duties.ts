@@ -6,15 +6,51 @@
  * failure keeps moves from arriving, or undefined if players can still move.
  */
 export const DUTIES = {
-  recover: { failure: "a step of the recovery keeps failing", outage: "recovering" },
-  lease: { failure: "the lease cannot be renewed", outage: "lease" },
-  read: { failure: "layer 1 cannot be read, or the RPC endpoints are behind", outage: "layer1" },
-  log: { failure: "writes to the log stall or fail", outage: "stalled" },
-  execute: { failure: "verifying, executing or sealing transactions stalls or fails", outage: "stalled" },
-  reach: { failure: "players cannot reach this process", outage: "unreachable" },
-  sign: { failure: "the remote signer of the posting key fails", outage: undefined },
-  post: { failure: "batches or other transactions of the posting key do not get on chain", outage: undefined },
-  follow: { failure: "the follower, which provides withdrawal proofs, hangs or fails", outage: undefined },
+  recover: {
+    description: "Restore the state from the log before serving players.",
+    failure: "a step of the recovery keeps failing",
+    outage: "recovering",
+  },
+  lease: {
+    description: "Renew the lease.",
+    failure: "the lease cannot be renewed",
+    outage: "lease",
+  },
+  read: {
+    description: "Read layer 1 from RPC endpoints that are up to date.",
+    failure: "layer 1 cannot be read, or the RPC endpoints are behind",
+    outage: "layer1",
+  },
+  log: {
+    description: "Write transactions to the log.",
+    failure: "writes to the log stall or fail",
+    outage: "stalled",
+  },
+  execute: {
+    description: "Verify, execute and seal transactions.",
+    failure: "verifying, executing or sealing transactions stalls or fails",
+    outage: "stalled",
+  },
+  reach: {
+    description: "Be reachable for players at the site's public address.",
+    failure: "players cannot reach this process",
+    outage: "unreachable",
+  },
+  sign: {
+    description: "Get the posting key's transactions signed.",
+    failure: "the remote signer of the posting key fails",
+    outage: undefined,
+  },
+  post: {
+    description: "Get batches and the posting key's other transactions on chain.",
+    failure: "batches or other transactions of the posting key do not get on chain",
+    outage: undefined,
+  },
+  follow: {
+    description: "Execute the posted batches, which provides the proofs for withdrawals.",
+    failure: "the follower, which provides withdrawal proofs, hangs or fails",
+    outage: undefined,
+  },
 } as const;
 
 export type Duty = keyof typeof DUTIES;
