@@ -24,7 +24,7 @@ export async function serveSequencer(
   routes(router);
   router.get(PING_PATH, ({ query }) => pingResponse(query, deps.probeKey));
   const respond: ServedSequencer["respond"] = (request) => {
-    sequencer.contacted();
+    sequencer.health.contacted();
     return router.respond(request);
   };
   return { sequencer, work, sockets: sockets(sendToSockets), respond };

@@ -25,11 +25,11 @@ const calls: ThreadCalls = {
   run: async (signal) => roles?.run(signal),
   drain: (signal) => sequencer().sequencer.drain(signal),
   close: async () => roles?.close(),
-  check: async () => roles?.sequencer?.sequencer.requireReady(),
+  check: async () => roles?.sequencer?.sequencer.health.requireReady(),
   probed: (hasSucceeded, sender) => {
     const running = sequencer().sequencer;
-    running.senderChecked(sender);
-    return { outage: running.probed(hasSucceeded), failing: running.failing };
+    running.health.senderChecked(sender);
+    return { outage: running.health.probed(hasSucceeded), failing: running.health.failing };
   },
   progress: () => roles?.runner.progress,
   followedBlock: () => roles?.runner.node?.at?.block.number,

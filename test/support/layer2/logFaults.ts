@@ -3,7 +3,7 @@ import type { Sequencer } from "../../../relayer/layer2/sequencer/sequencer";
 // These faults change the log of one sequencer, and not its class. A test that times out never reaches its `finally`
 // block, so a changed class would break every later test of the same process.
 
-const logOf = (sequencer: Sequencer) => sequencer["recovered"]!.log;
+const logOf = (sequencer: Sequencer) => sequencer["parts"].serving.recovered!.log;
 
 /**
  * Holds back a sequencer's writes to its log until `resume` is called.

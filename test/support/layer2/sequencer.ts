@@ -10,6 +10,7 @@ import {
   type Transaction,
   type TransactionDigests,
 } from "../../../protocol/layer2/transactions/transactions";
+import type { SequencerOptions } from "../../../relayer/layer2/sequencer/sequencerOptions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { SdkError } from "../../../sdk/errors";
 import type { GasMeter } from "../../../sdk/rules/rules";
@@ -32,7 +33,7 @@ import type {
   StakeSource,
   StateSource,
 } from "../../../relayer/layer2/sequencer/sequencerPorts";
-import { Sequencer, type SequencerOptions } from "../../../relayer/layer2/sequencer/sequencer";
+import { Sequencer } from "../../../relayer/layer2/sequencer/sequencer";
 import { FileLogStore } from "../../../relayer/layer2/sequencer/storage/fileLogStore";
 import type { LogStore } from "../../../relayer/layer2/sequencer/storage/logPort";
 import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";

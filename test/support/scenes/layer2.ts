@@ -5,6 +5,7 @@ import type { Deployment } from "../../../deploy/deployment";
 import type { FastifyInstance } from "fastify";
 import { ethers } from "hardhat";
 import { buildApi } from "../../../relayer/app/api";
+import type { Sequencer } from "../../../relayer/layer2/sequencer/sequencer";
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/chain/endpointQuorum";
 import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
 import { createLog } from "../../../runtime/log/log";
@@ -137,9 +138,9 @@ export async function startLayer2(
   };
 }
 
-function isTaking(sequencer: { requireTaking(): void }): boolean {
+function isTaking(sequencer: Pick<Sequencer, "health">): boolean {
   try {
-    sequencer.requireTaking();
+    sequencer.health.requireTaking();
     return true;
   } catch {
     return false;

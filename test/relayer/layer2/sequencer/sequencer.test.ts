@@ -229,9 +229,9 @@ describeOnBothLogs("Sequencer", () => {
 
   it("fails its check for whether it accepts transactions (requireTaking) once it has stopped", async () => {
     await funded();
-    expect(() => running.sequencer.requireTaking()).not.to.throw();
+    expect(() => running.sequencer.health.requireTaking()).not.to.throw();
     await running.stop();
-    expect(() => running.sequencer.requireTaking()).to.throw(Error);
+    expect(() => running.sequencer.health.requireTaking()).to.throw(Error);
   });
 
   it("accepts several transactions from one account in one request, in nonce order", async () => {

@@ -55,9 +55,9 @@ describe("Sequencer API: a move that is executed but not yet written to the log"
           await ask({ unsubscribe: { sessions: [] } });
           expect(received.filter((each) => "session" in each)).to.deep.equal([]);
           // The move and the three reads all wait for the log.
-          await until("four requests wait for the log", () => sequencer["inFlight"]["waiting"].size === 4);
+          await until("four requests wait for the log", () => sequencer["parts"].inFlight["waiting"].size === 4);
           if (isStored) stall.resume();
-          else sequencer["interrupt"]();
+          else sequencer["executor"].interrupt();
           expect((await reads).map(({ status }) => status)).to.deep.equal(isStored ? [200, 200] : [503, 503]);
           expect(await subscribed).to.have.property(isStored ? "session" : "error");
           stall.resume();

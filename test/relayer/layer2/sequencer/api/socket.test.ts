@@ -7,9 +7,9 @@ import { WebSocket } from "ws";
 import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
 import { Layer2Socket, type SocketDeps } from "../../../../../relayer/layer2/sequencer/api/layer2Socket";
 import { SOCKET } from "../../../../../relayer/layer2/sequencer/api/requestMessages";
+import type { SequencerNotification } from "../../../../../relayer/layer2/sequencer/sequencerOptions";
 import { SocketServer } from "../../../../../runtime/http/socketServer";
 import { Progress, type Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
-import type { SequencerNotification } from "../../../../../relayer/layer2/sequencer/sequencer";
 
 type Served = SocketDeps["sequencer"];
 

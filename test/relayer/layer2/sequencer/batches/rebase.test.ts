@@ -68,7 +68,7 @@ describeOnBothLogs("Sequencer: recovery from restarts, rejected batches and L1 r
     chain.rejection = "BatchTimeOutOfRange";
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
     await until("the posting is rejected", () => running.events.some(({ kind }) => kind === "posting_rejected"));
-    running.sequencer.requireTaking();
+    running.sequencer.health.requireTaking();
     await until("the transfer is posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     expect(running.events.filter(({ kind }) => kind === "recovered" || kind === "rebased")).to.have.length(1);
     await running.stop();

@@ -129,14 +129,14 @@ describe("Sequencer: extra time after a late move", () => {
 
   it("does not time out the waiting player if the opponent moves three hours late while the probe fails [SEQ-12]", async () => {
     await begin({ isProbed: true });
-    scene.running.sequencer.probed(false);
+    scene.running.sequencer.health.probed(false);
     await outage(3 * HOUR);
     await move(0, 1);
     for (let seconds = 0; seconds < 150; seconds += 3) {
-      scene.running.sequencer.probed(true);
+      scene.running.sequencer.health.probed(true);
       await scene.pass(3);
     }
-    expect(scene.running.sequencer.probed(true)).to.equal(undefined);
+    expect(scene.running.sequencer.health.probed(true)).to.equal(undefined);
     expect(await timeOut()).to.equal("WRONG_TIME");
     await move(1, 0);
   });

@@ -86,7 +86,7 @@ describe("Sequencer: outages at a table with one-minute turns", () => {
   async function probe(seconds: number, hasSucceeded: boolean): Promise<void> {
     for (let left = seconds; left > 0; left -= 2) {
       scene.jump(2);
-      scene.running.sequencer.probed(hasSucceeded);
+      scene.running.sequencer.health.probed(hasSucceeded);
       await scene.polled();
     }
   }
@@ -115,7 +115,10 @@ describe("Sequencer: outages at a table with one-minute turns", () => {
   it("rejects timeouts with WRONG_TIME while the sequencer is unreachable for 70 seconds, and grants another turn afterward [SEQ-8]", async () => {
     await begin({ isProbed: true });
     await probe(70, false);
-    expect([scene.running.sequencer.probed(false), await timeOut()]).to.deep.equal(["unreachable", "WRONG_TIME"]);
+    expect([scene.running.sequencer.health.probed(false), await timeOut()]).to.deep.equal([
+      "unreachable",
+      "WRONG_TIME",
+    ]);
     await expectGrace();
   });
 
@@ -143,7 +146,7 @@ describe("Sequencer: outages at a table with one-minute turns", () => {
     try {
       await until("a write waits for the stalled log", () => stall.waiting > 0);
       await scene.pass(64);
-      expect(scene.running.sequencer.probed(true)).to.equal("stalled");
+      expect(scene.running.sequencer.health.probed(true)).to.equal("stalled");
     } finally {
       stall.resume();
     }
@@ -162,7 +165,7 @@ describe("Sequencer: outages at a table with one-minute turns", () => {
     await scene.polled();
     const waiting = scene.sign(0, scene.moving(session));
     await scene.pass(70);
-    expect(running.sequencer.probed(true)).to.equal("layer1");
+    expect(running.sequencer.health.probed(true)).to.equal("layer1");
     expect([await scene.submit(waiting), await scene.pay(1)]).to.deep.equal(["L1_UNAVAILABLE", "L1_UNAVAILABLE"]);
     chain.queue = queue;
     await scene.polled();

@@ -212,7 +212,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     expect(await statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n, 700_000n)]))).to.equal(503);
     leader.leaseClock.resume();
     await becomes(leader, "standby");
-    expect([reasonsOf(leader), leader.sequencer.probed(true)]).to.deep.equal([["deposed"], "standby"]);
+    expect([reasonsOf(leader), leader.sequencer.health.probed(true)]).to.deep.equal([["deposed"], "standby"]);
     await standby.sequencer.drain(NEVER);
     await becomes(leader, "leader");
     expect(balance(leader, 0)).to.equal(400_000n);
@@ -249,13 +249,13 @@ describe("Sequencer: leader failover with a shared log", () => {
       [200, "open"],
       [503, "closed"],
     ]);
-    standby.sequencer.requireReady();
+    standby.sequencer.health.requireReady();
     await standby.stop();
     // The second step follows any renewal that was already under way.
     leader.leaseClock.pause().aheadMs += 5_000;
     await sql(database.url, "select from sequencer_leases for update");
     leader.leaseClock.aheadMs += 5_000;
-    expect([await statuses(leader), leader.sequencer.probed(true)]).to.deep.equal([[503, "closed"], "lease"]);
+    expect([await statuses(leader), leader.sequencer.health.probed(true)]).to.deep.equal([[503, "closed"], "lease"]);
   });
 
   it("responds with 503 to an in-flight request when the lease expires, and resumes if no standby took over [SEQ-11]", async () => {
@@ -366,7 +366,7 @@ describe("Sequencer: leader failover with a shared log", () => {
       }
     }
     const unreachable = (running: Node, seconds: number) =>
-      pass(running, seconds, () => running.sequencer.probed(false));
+      pass(running, seconds, () => running.sequencer.health.probed(false));
 
     async function expectHandOver(leader: Node, standby: Node, duty: Duty): Promise<void> {
       expect(handOversOf(leader).at(-1)?.duties).to.include(duty);
@@ -400,7 +400,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     it("hands over if nine of ten probes fail", async () => {
       const leader = await nodeAs("leader", PROBED);
       const standby = await nodeAs("standby", PROBED);
-      await pass(leader, 20, (second) => leader.sequencer.probed(second % 10 === 5));
+      await pass(leader, 20, (second) => leader.sequencer.health.probed(second % 10 === 5));
       await expectHandOver(leader, standby, "reach");
     });
 
@@ -410,14 +410,14 @@ describe("Sequencer: leader failover with a shared log", () => {
       await pass(leader, 18);
       expect(handOversOf(leader)).to.deep.equal([]);
       for (let second = 0; second < 3; second++) {
-        standby.sequencer.contacted();
+        standby.sequencer.health.contacted();
         standby.clock.aheadMs += 1_000;
       }
       await until("the leader notices that it is bypassed", () => {
-        standby.sequencer.contacted();
-        return leader.sequencer.failing.includes("reach");
+        standby.sequencer.health.contacted();
+        return leader.sequencer.health.failing.includes("reach");
       });
-      await pass(leader, 20, () => standby.sequencer.contacted());
+      await pass(leader, 20, () => standby.sequencer.health.contacted());
       await expectHandOver(leader, standby, "reach");
     });
 
@@ -443,7 +443,7 @@ describe("Sequencer: leader failover with a shared log", () => {
       await sealPayment(leader);
       await pass(leader, 18);
       let resume = (): void => undefined;
-      leader.sequencer.senderChecked({ ...HEALTHY_SENDER, isWaiting: true });
+      leader.sequencer.health.senderChecked({ ...HEALTHY_SENDER, isWaiting: true });
       chain.post = () =>
         new Promise((_, reject) => {
           resume = () => reject(retriableError("the test is over"));
@@ -470,7 +470,7 @@ describe("Sequencer: leader failover with a shared log", () => {
       it(`hands over although no batch is due if ${condition}`, async () => {
         const leader = await nodeAs("leader");
         const standby = await nodeAs("standby");
-        leader.sequencer.senderChecked({ ...HEALTHY_SENDER, ...state });
+        leader.sequencer.health.senderChecked({ ...HEALTHY_SENDER, ...state });
         await until("the leader hands over", () => handOversOf(leader).length > 0);
         await expectHandOver(leader, standby, duty);
       });
@@ -480,14 +480,14 @@ describe("Sequencer: leader failover with a shared log", () => {
       const follower = { isFailing: false };
       const leader = await nodeAs("leader", { follower });
       const standby = await nodeAs("standby");
-      standby.sequencer.senderChecked({ ...HEALTHY_SENDER, canSign: false });
-      expect(() => standby.sequencer.requireReady()).to.throw(Error);
+      standby.sequencer.health.senderChecked({ ...HEALTHY_SENDER, canSign: false });
+      expect(() => standby.sequencer.health.requireReady()).to.throw(Error);
       await until("the standby reports that it is not ready", () => reportsOf(standby).at(-1)?.isReady === false);
       await sql(database.url, "delete from sequencer_standbys");
       follower.isFailing = true;
       await pass(leader, 18, ageStandbys);
       expect(handOversOf(leader)).to.deep.equal([]);
-      standby.sequencer.senderChecked(HEALTHY_SENDER);
+      standby.sequencer.health.senderChecked(HEALTHY_SENDER);
       await until("the leader hands over", async () => (await ageStandbys()) && handOversOf(leader).length > 0);
       await expectHandOver(leader, standby, "follow");
     });
@@ -515,7 +515,7 @@ describe("Sequencer: leader failover with a shared log", () => {
       const leader = await nodeAs("leader");
       const ready = await nodeAs("standby");
       const unready = await node();
-      unready.sequencer.senderChecked({ ...HEALTHY_SENDER, canSign: false });
+      unready.sequencer.health.senderChecked({ ...HEALTHY_SENDER, canSign: false });
       await until("the new standby has replayed the log", () => reportsOf(unready).length > 1);
       ready.clock.pause();
       await sql(
@@ -561,7 +561,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     const standby = await nodeAs("standby");
     standby.outage.isOn = true;
     await until("the standby reports that it is not ready", () => reportsOf(standby).at(-1)?.isReady === false);
-    expect(() => standby.sequencer.requireReady()).to.throw(Error);
+    expect(() => standby.sequencer.health.requireReady()).to.throw(Error);
     await leader.stop();
     const reports = reportsOf(standby).length;
     await until("the standby has reported its role twice more", () => reportsOf(standby).length > reports + 1);
@@ -797,7 +797,7 @@ describe("Sequencer: leader failover with a shared log", () => {
           async () => (await sql(database.url, "select from pg_locks where not granted")).length > 0,
         );
         await scene.pass(64);
-        expect(scene.running.sequencer.probed(true)).to.equal("stalled");
+        expect(scene.running.sequencer.health.probed(true)).to.equal("stalled");
         return { moved: moving };
       });
       expect(await moved).to.equal("taken");
