@@ -3,6 +3,7 @@ import { insist, repeat, untilTick } from "../../../runtime/async/loop";
 import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
 import { ManualClock } from "../../support/manualClock";
+import { withoutJitter } from "../../support/withoutJitter";
 
 describe("insist (retry helper)", () => {
   const unavailable = new RelayerError("ENDPOINT_UNAVAILABLE", "nobody answers", { retriable: true });
@@ -59,7 +60,9 @@ describe("repeat (loop helper)", () => {
       onError: (_: unknown, retryInMs: number) => pauses.push(retryInMs),
       isFatal: (error: unknown) => error === fatal,
     };
-    const ended = await repeat(step, options, new AbortController().signal).catch((error: unknown) => error);
+    const ended = await withoutJitter(() => repeat(step, options, new AbortController().signal)).catch(
+      (error: unknown) => error,
+    );
     expect([ended, pauses, errors]).to.deep.equal([fatal, [10, 20, 30], [passing]]);
   });
 });

@@ -16,6 +16,7 @@ import { diskBucket } from "../../../services/files/store/diskBucket";
 import { FileStore } from "../../../services/files/store/fileStore";
 import { ALICE, BOB, CAROL, FileServerScene, codeOf, signal } from "../../support/fileServerScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { withoutJitter } from "../../support/withoutJitter";
 
 const fileOf = (fill: string, size = 10_000): Buffer => Buffer.alloc(size, fill);
 const ONE = fileOf("1");
@@ -415,7 +416,7 @@ describe("File server: storing the files of a virtual world's land parcels, crea
     const pauses: number[] = [];
     for (const passed of [0, 1_000, 4_000, 10_000]) {
       town.now += passed;
-      pauses.push(await host.exchange(signal));
+      pauses.push(await withoutJitter(() => host.exchange(signal)));
     }
     expect([pauses, asked, host.status().missing]).to.deep.equal([[5_000, 4_000, 10_000, 20_000], 3, 1]);
   });
