@@ -1,6 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { documentLink } from "../runtime/hints";
+import { commandFetch } from "../runtime/http/fetchFor";
 import { DeploymentFile as Addresses } from "../sdk/deploymentFile";
 import { SdkError } from "../sdk/errors";
 import { guestsAt } from "../sdk/layer2/checkedSigner";
@@ -114,7 +115,7 @@ async function isSender(session: Session, address: string): Promise<boolean> {
 
 function configuredSequencer(): SequencerApi | undefined {
   const url = cleanVariable(process.env.SEQUENCER_URL);
-  return url ? new SequencerApi(url.replace(/\/$/, ""), fetch) : undefined;
+  return url ? new SequencerApi(url.replace(/\/$/, ""), commandFetch) : undefined;
 }
 
 /** Some tasks work without a deployment file, and the others report one that is missing or for another chain. */

@@ -1,3 +1,4 @@
+import { commandFetch } from "../runtime/http/fetchFor";
 import { publicUrlProblem } from "../runtime/secretUrl";
 import { SequencerApi } from "../sdk/layer2/sequencerApi";
 import type { Fetch } from "../sdk/transport/fetch";
@@ -28,7 +29,7 @@ export function requireSequencerUrl(args: SequencerArgs): string {
 }
 
 export function sequencerFetcher(waitFor: WaitFor): Fetch {
-  return (url, request) => waitFor("a response from the sequencer", fetch(url, request));
+  return (url, request) => waitFor("a response from the sequencer", commandFetch(url, request));
 }
 
 /** Returns a client whose requests are not recorded. A task must send only through the client of `openLayer2`. */

@@ -1,4 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { commandFetch } from "../../runtime/http/fetchFor";
+import type { Fetch } from "../../sdk/transport/fetch";
 import { DeploymentError } from "../deploymentError";
 import type { StandardInput } from "../build/compilation";
 
@@ -45,6 +47,7 @@ interface ExplorerResponse {
 const PAUSE_MS = 400;
 const ATTEMPTS = 10;
 const RETRIABLE = /rate limit|unable to locate contractcode|please try again|temporarily unavailable|timeout/i;
+const FORM = { "content-type": "application/x-www-form-urlencoded" };
 const ALREADY = /already verified/i;
 const PENDING = /pending|in progress/i;
 
@@ -113,10 +116,11 @@ export class Explorer {
     // A POST request carries the API key in its body instead of the URL.
     const shown = form === undefined ? { ...common, ...query } : { module: common.module, action };
     for (const [key, value] of Object.entries(shown)) url.searchParams.set(key, value);
-    const request = form === undefined ? {} : { method: "POST", body: new URLSearchParams({ ...common, ...form }) };
+    const post = form && { method: "POST", headers: FORM, body: `${new URLSearchParams({ ...common, ...form })}` };
+    const request = post ?? { method: "GET", headers: {} };
     for (let attempt = 1; ; attempt++) {
       await delay(this.pauseMs);
-      const response = await fetch(url, { ...request, signal: AbortSignal.timeout(60_000) }).catch(
+      const response = await commandFetch(url.href, { ...request, signal: AbortSignal.timeout(60_000) }).catch(
         (error: Error) => error,
       );
       if (response instanceof Error) {
@@ -134,7 +138,7 @@ export class Explorer {
  * Parses the explorer's response. An HTTP error or a body that is not JSON, such as a proxy's error page, counts as a
  * temporary failure.
  */
-async function responseIn(response: Response): Promise<ExplorerResponse> {
+async function responseIn(response: Awaited<ReturnType<Fetch>>): Promise<ExplorerResponse> {
   try {
     const text = await response.text();
     return response.ok ? (JSON.parse(text) as ExplorerResponse) : unavailable(`HTTP ${response.status}`);
@@ -148,7 +152,7 @@ async function responseIn(response: Response): Promise<ExplorerResponse> {
  * would wait just as long and fail too.
  */
 function unreached({ origin }: URL, error: Error): DeploymentError {
-  const reason = error.cause instanceof Error ? error.cause.message : error.message;
+  const reason = error instanceof AggregateError ? error.errors.join(", ") : error.message;
   return new DeploymentError(
     `Cannot reach ${origin} (${reason}). Check your network connection, then run the command again.`,
     {

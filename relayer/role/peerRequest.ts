@@ -1,6 +1,6 @@
 import { isTestChain } from "../../protocol/chains";
 import { within } from "../../runtime/async/abort";
-import { httpRequest, isLoopback, publicRequest } from "../../runtime/http/httpRequest";
+import { isLoopback, publicRequest, serverRequest } from "../../runtime/http/httpRequest";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 
 /** Timeout for a peer's response. */
@@ -32,7 +32,7 @@ export function peerRequest({ peers, api, chains }: PeerSettings, more: readonly
   const named = [peers.static, more, api?.publicUrl ?? [], nodes].flat().map((url) => new URL(url).hostname);
   const hasLocalNode = nodes.some((url) => isLoopback(new URL(url).hostname));
   const isAllowed = ({ hostname }: URL): boolean => named.includes(hostname) || (hasLocalNode && isLoopback(hostname));
-  return (url, signal) => (isAllowed(url) ? httpRequest : publicRequest)(url, signal);
+  return (url, signal) => (isAllowed(url) ? serverRequest : publicRequest)(url, signal);
 }
 
 /**

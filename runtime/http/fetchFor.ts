@@ -1,38 +1,35 @@
-import * as http from "node:http";
-import * as https from "node:https";
-import { limitConnectionReuse } from "../../sdk/transport/connectionReuse";
+import { Readable } from "node:stream";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { headersFor, type Client } from "./client";
+import { readResponseText, requestOnce, siteRequest, type RequestParts, type SendRequest } from "./httpRequest";
 
-/** Closes idle connections before the server does. Many servers close them after five seconds. */
-const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
-const PLAIN = { request: http.request, agent: new http.Agent(CONNECTIONS) };
-const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
+export const REDIRECT_STATUSES: readonly number[] = [301, 302, 303, 307, 308];
+const MAX_REDIRECTS = 20;
+const STATUSES_WITHOUT_BODY: readonly number[] = [204, 205, 304];
 
-/**
- * Sends a request to another service. This is used instead of Node's `fetch`, which takes several times as much CPU.
- * Redirects are not followed.
- */
-export const serviceFetch: Fetch = (url, { method, headers, body, signal }) =>
-  new Promise((resolve, reject) => {
-    signal.throwIfAborted();
-    limitConnectionReuse();
-    const { request, agent } = url.startsWith("https:") ? SECURE : PLAIN;
-    const sent = request(url, { method, headers, agent }, (response) => {
-      const status = response.statusCode ?? 0;
-      let text = "";
-      // Read the body at once, so that the connection is reused even if the caller ignores it.
-      response.setEncoding("utf8").on("data", (chunk: string) => {
-        text += chunk;
-      });
-      response.on("end", () => resolve({ ok: status >= 200 && status < 300, status, text: async () => text }));
-      response.on("error", reject);
-    });
-    const abort = (): void => void sent.destroy(signal.reason as Error);
-    signal.addEventListener("abort", abort);
-    sent.on("close", () => signal.removeEventListener("abort", abort));
-    sent.on("error", reject).end(body);
-  });
+/** Returns a fetcher for the SDK. It reads each body at once, so the connection is reused even if a caller ignores it. */
+export const fetcherOf =
+  (send: SendRequest, maxBytes = Infinity): Fetch =>
+  async (url, init) => {
+    const response = await send(new URL(url), init.signal, init);
+    const text = await readResponseText(response, maxBytes);
+    const { status } = response;
+    return { ok: status >= 200 && status < 300, status, text: async () => text };
+  };
+
+/** Returns a `fetch` for code that needs a standard `Response`, whose body is a stream. It follows no redirects. */
+export const streamingFetcherOf =
+  (send: SendRequest) =>
+  async (url: string, init: RequestParts & { readonly signal: AbortSignal }): Promise<Response> => {
+    const { status, headers = {}, body } = await send(new URL(url), init.signal, init);
+    const head = { status, headers: headers as Record<string, string> };
+    if (!STATUSES_WITHOUT_BODY.includes(status)) return new Response(Readable.toWeb(body) as ReadableStream, head);
+    body.resume();
+    return new Response(null, head);
+  };
+
+/** Calls another service of this site. */
+export const serviceFetch: Fetch = fetcherOf(siteRequest);
 
 /**
  * Returns a `fetch` that calls another service of this site on a client's behalf, so that the request counts against
@@ -42,3 +39,19 @@ export const fetchFor =
   (client: Client): Fetch =>
   (url, init) =>
     serviceFetch(url, { ...init, headers: Object.assign({}, init.headers, headersFor(client)) });
+
+/** Calls a URL that the user of a command has given, and follows redirects as a browser does. */
+export const commandFetch: Fetch = fetcherOf((url, signal, parts) => follow(url, signal, parts as RequestParts));
+
+async function follow(url: URL, signal: AbortSignal, parts: RequestParts, left = MAX_REDIRECTS) {
+  const response = await requestOnce(url, signal, parts);
+  const location = response.headers?.location;
+  if (location === undefined || !REDIRECT_STATUSES.includes(response.status)) return response;
+  response.body.destroy();
+  if (left === 0) throw new Error("the server redirects too often");
+  const next = new URL(location, url);
+  const headers = { ...parts.headers };
+  if (next.origin !== url.origin) delete headers.authorization;
+  const keepsMethod = response.status >= 307;
+  return follow(next, signal, keepsMethod ? { ...parts, headers } : { headers }, left - 1);
+}

@@ -1,11 +1,12 @@
-import * as http from "node:http";
-import * as https from "node:https";
-import { isIP, type Socket } from "node:net";
+import { isIP } from "node:net";
 import { Transform, pipeline, type Readable } from "node:stream";
+import { StringDecoder } from "node:string_decoder";
 import { createGunzip } from "node:zlib";
-import { discardConnection, limitConnectionReuse } from "../../sdk/transport/connectionReuse";
-import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
-import { PrivateIpError, isPublicIp, publicLookup } from "./publicIp";
+import { ConnectionPool, type HttpResponse } from "./outbound/connectionPool";
+import { basicAuthorization, isLoopback } from "./outbound/outboundProxy";
+import { PrivateIpError, isPrivateIp, isPublicIp, publicLookup } from "./publicIp";
+
+export { isLoopback, type HttpResponse };
 
 /** Thrown when a response exceeds the caller's size limit. */
 export class ResponseTooLargeError extends Error {
@@ -15,16 +16,7 @@ export class ResponseTooLargeError extends Error {
   }
 }
 
-export interface HttpResponse {
-  readonly status: number;
-  readonly headers?: http.IncomingHttpHeaders;
-  /** The decompressed response body. The caller must either read it to the end or destroy it. */
-  readonly body: Readable;
-  /** Ends the reuse of the connection. Call it if the body shows an outage that the status does not. */
-  readonly discardConnection?: () => void;
-}
-
-/** PEM texts for an HTTPS request. Requests with different credentials never share a connection. */
+/** PEM texts for an HTTPS request. Only requests with the same object share a connection. */
 export interface TlsCredentials {
   /** The only certificates to trust, in place of the public authorities. */
   readonly ca?: string | undefined;
@@ -33,38 +25,32 @@ export interface TlsCredentials {
   readonly key?: string | undefined;
 }
 
+/** What a request has besides its URL. */
+export interface RequestParts {
+  /** The default is POST if there is a body, and GET otherwise. */
+  readonly method?: string | undefined;
+  /** Their names must be in lowercase in order to replace a default. */
+  readonly headers?: Readonly<Record<string, string | number>> | undefined;
+  readonly body?: Uint8Array | string | undefined;
+}
+
 /** The content of a POST request. */
-export interface Upload {
+export interface Upload extends RequestParts {
   readonly headers: Readonly<Record<string, string | number>>;
   readonly body: Buffer;
 }
 
-/**
- * An idle connection outlasts the pauses between a quiet relayer's polls, which would otherwise each need a TLS
- * handshake. Node.js closes it sooner if the server announces a shorter timeout.
- */
-const CONNECTIONS = { keepAlive: true, timeout: 26_000 };
-/** Idle time from which a server may be closing a connection. Many do so after five seconds, without announcing it. */
-const STALE_MS = 4_000;
-/** The monotonic time at which each connection last became idle. */
-const freedAt = new WeakMap<Socket, number>();
+/** Sends a request, and resolves to its response with a decompressed body. A string is posted as JSON. */
+export type SendRequest = (url: URL, signal: AbortSignal, parts?: RequestParts | string) => Promise<HttpResponse>;
 
-function pooling(agent: http.Agent): http.Agent {
-  return tunnelling(agent).on("free", (socket: Socket) => freedAt.set(socket, performance.now()));
-}
-
-const clientsWith = (options: http.AgentOptions) => ({
-  plain: { request: http.request, agent: pooling(new http.Agent(options)) },
-  secure: { request: https.request, agent: pooling(new https.Agent(options)) },
-});
-const ANYWHERE = clientsWith(CONNECTIONS);
-/**
- * Clients that only connect to public IP addresses. They need their own connection pool, because a reused connection
- * skips the DNS lookup that enforces this.
- */
-const PUBLIC = clientsWith({ ...CONNECTIONS, lookup: publicLookup });
-/** True if a URL's host name refers to this machine. */
-export const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
+const POLLING = { usesProxy: true, isLasting: true };
+const ANYWHERE = new ConnectionPool(POLLING);
+/** Public hosts need their own pool, because a reused connection skips the DNS lookup that enforces the restriction. */
+const PUBLIC = new ConnectionPool({ ...POLLING, socket: { lookup: publicLookup } });
+const WITH_TLS = new WeakMap<TlsCredentials, ConnectionPool>();
+const PRIVATE = new ConnectionPool({ isLasting: true });
+const ONCE = new ConnectionPool({ usesProxy: true });
+const SITE = new ConnectionPool();
 /** Maximum number of bytes by which a compressed body may exceed its decompressed content. */
 const MAX_SURPLUS_BYTES = 4 * 1024 * 1024;
 /**
@@ -79,10 +65,10 @@ const PIECE_BYTES = 256 * 1024;
 const PIECE_CHUNKS = 1_024;
 /** Maximum time for which received bytes wait for more before they are decompressed. */
 const PIECE_MS = 250;
+const BYTE_ORDER_MARK = /^\uFEFF/;
 
 /**
- * Sends a GET request, or a POST request if `upload` is given. A string is sent as JSON. This is used instead of Node's `fetch`, which takes
- * several times as much CPU, because a relayer polls continuously.
+ * Sends a request to a host outside the site. This is used instead of `fetch`, which takes several times as much CPU.
  *
  * Credentials in the URL are sent as basic authentication, and redirects are not followed. Remote hosts are reached
  * through the proxy configured in the environment, if any (see `proxyFor`). Aborting `signal` also stops reading the
@@ -91,71 +77,64 @@ const PIECE_MS = 250;
 export function httpRequest(
   url: URL,
   signal: AbortSignal,
-  upload?: Upload | string,
+  parts?: RequestParts | string,
   tls?: TlsCredentials,
 ): Promise<HttpResponse> {
-  return send(ANYWHERE, url, signal, upload, tls);
+  const pool = tls && WITH_TLS.getOrInsertComputed(tls, () => new ConnectionPool({ ...POLLING, socket: tls }));
+  return send(pool ?? ANYWHERE, url, signal, parts);
 }
+
+/** Like {@link httpRequest}, but never repeats a request. */
+export const requestOnce: SendRequest = (url, signal, parts) => send(ONCE, url, signal, parts);
+
+/** Like {@link requestOnce}, but for a service or a machine of this site, which is never reached through a proxy. */
+export const siteRequest: SendRequest = (url, signal, parts) => send(SITE, url, signal, parts);
+
+/**
+ * Like {@link httpRequest}, but for a configured server that belongs either to this site or to another operator. A
+ * private IP address counts as a machine of this site.
+ */
+export const serverRequest: SendRequest = (url, signal, parts) =>
+  send(isPrivateIp(hostOf(url)) ? PRIVATE : ANYWHERE, url, signal, parts);
 
 /**
  * Like {@link httpRequest}, but for an untrusted URL. Rejects with `PrivateIpError` unless the URL leads to the public
  * internet. An outbound proxy resolves host names itself, so the proxy must block private addresses.
  */
 export async function publicRequest(url: URL, signal: AbortSignal, upload?: Upload | string): Promise<HttpResponse> {
-  const host = url.hostname.replace(/^\[|\]$/g, "");
+  const host = hostOf(url);
   if (isIP(host) !== 0 && !isPublicIp(host)) throw new PrivateIpError(host);
   return send(PUBLIC, url, signal, upload);
 }
 
-function send(
-  clients: typeof ANYWHERE,
+const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");
+
+async function send(
+  pool: ConnectionPool,
   url: URL,
   signal: AbortSignal,
-  given?: Upload | string,
-  tls?: TlsCredentials,
+  given: RequestParts | string = {},
 ): Promise<HttpResponse> {
-  limitConnectionReuse();
-  const upload = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
-  const { request, agent } = url.protocol === "https:" ? clients.secure : clients.plain;
-  // Compression would only cost time on this machine, as a BSC node compresses every response when asked to.
-  const isLocal = isLoopback(url.hostname);
-  // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
-  const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";
-  const headers = { "user-agent": agentName, ...(!isLocal && { "accept-encoding": "gzip" }) };
-  const post = upload && { method: "POST", headers: { ...headers, ...upload.headers } };
-  const startedAt = performance.now();
-  return new Promise((resolve, reject) => {
-    let hasResponse = false;
-    const proxy = isLocal ? undefined : proxyFor(url, process.env);
-    const route: Tunnelled = { tunnel: proxy && { proxy, signal } };
-    const sent = request(url, { agent, signal, headers, ...tls, ...route, ...post }, (response) => {
-      hasResponse = true;
-      const body = response.headers["content-encoding"] === "gzip" ? decompressed(response) : response;
-      const { socket, statusCode = 0 } = response;
-      resolve({
-        status: statusCode,
-        headers: response.headers,
-        body,
-        discardConnection: () => discardConnection(agent, socket),
-      });
-    });
-    sent.on("error", (error: NodeJS.ErrnoException) => {
-      const isClosed = !hasResponse && (error.code === "ECONNRESET" || error.code === "EPIPE");
-      const idleSince = sent.socket === null ? undefined : freedAt.get(sent.socket);
-      const wasStale = idleSince !== undefined && startedAt - idleSince >= STALE_MS;
-      if (isClosed && wasStale) resolve(send(clients, url, signal, given, tls));
-      else reject(error);
-    });
-    // A response that switches protocols closes the request without an error.
-    const closed = (): void => reject(new Error("the connection was closed without a response"));
-    sent.once("close", closed).once("response", () => sent.off("close", closed));
-    sent.end(upload?.body);
-  });
+  const parts = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
+  const { body, method = body === undefined ? "GET" : "POST" }: RequestParts = parts;
+  const headers = {
+    // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
+    "user-agent": /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer",
+    // Compression would only cost time on this machine, as a BSC node compresses every response when asked to.
+    "accept-encoding": isLoopback(url.hostname) ? undefined : "gzip",
+    authorization: basicAuthorization(url),
+    ...parts.headers,
+  };
+  const path = url.pathname + url.search;
+  const response = await pool.send(url, { method, path, headers, body: body ?? null, signal });
+  return response.headers["content-encoding"] === "gzip"
+    ? { ...response, body: decompressed(response.body) }
+    : response;
 }
 
 /**
  * Decompresses a gzip body. An endless stream of empty blocks would never reach the reader's size limit, so input that
- * produces no output has its own limit.
+ * produces no output has its own limit, which undici's decompression lacks.
  */
 function decompressed(body: Readable): Readable {
   let surplus = 0;
@@ -203,13 +182,13 @@ function inPieces(): Transform {
 
 /** Reads an HTTP body; throws ResponseTooLargeError and stops reading beyond `maxBytes`. */
 export async function readResponseText({ body }: HttpResponse, maxBytes: number): Promise<string> {
-  const decoder = new TextDecoder();
+  const decoder = new StringDecoder();
   let text = "";
   let size = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     size += chunk.length;
     if (size > maxBytes) throw new ResponseTooLargeError(maxBytes);
-    text += decoder.decode(chunk, { stream: true });
+    text += decoder.write(chunk);
   }
-  return text + decoder.decode();
+  return (text + decoder.end()).replace(BYTE_ORDER_MARK, "");
 }

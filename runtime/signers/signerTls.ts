@@ -76,7 +76,7 @@ export class SignerTls {
       return `The signer ${verdict}. ${this.clientAdvice()}`;
     }
     // Some servers close the connection without a TLS alert.
-    if (/socket hang up|ECONNRESET|EPIPE|disconnected before secure TLS|closed without a response/.test(reason)) {
+    if (/other side closed|^closed$|ECONNRESET|EPIPE|disconnected before secure TLS/.test(reason)) {
       return `The signer closed the connection, as some do if they do not know the client. ${this.clientAdvice()}`;
     }
     if (/self.signed certificate|unable to (verify|get).* certificate|certificate signature failure/.test(reason)) {

@@ -16,11 +16,25 @@ const REDIRECTS = [0, 307];
 /** The files origin of each site that has redirected a request, so that further requests go there directly. */
 const filesOrigins = new Map<string, Promise<string>>();
 
+/** The part of `fetch` that transfers files. */
+export type FileFetch = (
+  url: string,
+  init: {
+    readonly method?: string;
+    readonly headers?: Record<string, string>;
+    readonly body?: Uint8Array<ArrayBuffer>;
+    readonly signal: AbortSignal;
+    readonly redirect: "manual" | "error";
+  },
+) => Promise<Response>;
+
 export interface FileServers {
   /** The origins of the sites or file servers, without a path, in the order in which they are tried. */
   readonly origins: readonly string[];
   readonly signal?: AbortSignal;
   readonly blockMs?: number;
+  /** The default is the global `fetch`. */
+  readonly fetcher?: FileFetch;
 }
 
 /**
@@ -90,12 +104,12 @@ async function fromAny(origins: string[], servers: FileServers, cid: string, max
 export async function requestContent<Result>(
   origin: string,
   request: (origin: string) => Promise<Result>,
-  { blockMs = BLOCK_MS }: Pick<FileServers, "blockMs">,
+  { blockMs = BLOCK_MS, fetcher = fetch }: Pick<FileServers, "blockMs" | "fetcher">,
 ): Promise<Result> {
   if (!filesOrigins.has(origin)) {
     const result = await request(origin);
     if (!REDIRECTS.includes(result as number)) return result;
-    if (!filesOrigins.has(origin)) filesOrigins.set(origin, filesOriginOf(origin, blockMs));
+    if (!filesOrigins.has(origin)) filesOrigins.set(origin, filesOriginOf(origin, blockMs, fetcher));
   }
   try {
     return await request(await (filesOrigins.get(origin) as Promise<string>));
@@ -110,8 +124,8 @@ export async function requestContent<Result>(
  * Reads a site's files origin. It must use HTTPS, so that a site cannot direct requests at private services that have no
  * certificate. Only a site on this machine may name another origin on this machine.
  */
-async function filesOriginOf(origin: string, blockMs: number): Promise<string> {
-  const response = await readAtMost(`${origin}/network`, NETWORK_BYTES, { blockMs });
+async function filesOriginOf(origin: string, blockMs: number, fetcher: FileFetch): Promise<string> {
+  const response = await readAtMost(`${origin}/network`, NETWORK_BYTES, { blockMs, fetcher });
   const { filesOrigin } = JSON.parse(new TextDecoder().decode(response as Uint8Array)) as { filesOrigin: string };
   const isLocal = [origin, filesOrigin].every((each) => /^http:\/\/(localhost|127\.0\.0\.1)(:\d+)?$/.test(each));
   if (isLocal || /^https:\/\/[\w.:-]+$/.test(filesOrigin)) return filesOrigin;
@@ -125,7 +139,7 @@ async function filesOriginOf(origin: string, blockMs: number): Promise<string> {
 export async function readAtMost(
   url: string,
   max: number,
-  { signal, blockMs = BLOCK_MS }: Omit<FileServers, "origins">,
+  { signal, blockMs = BLOCK_MS, fetcher = fetch }: Omit<FileServers, "origins">,
 ): Promise<Uint8Array | number | undefined> {
   const ended = new AbortController();
   const end = (): void => ended.abort();
@@ -134,7 +148,7 @@ export async function readAtMost(
   signal?.addEventListener("abort", end);
   try {
     // Do not follow redirects, because they would let the file server direct the request to any address.
-    const { status, body } = await fetch(url, { signal: ended.signal, redirect: "manual" });
+    const { status, body } = await fetcher(url, { signal: ended.signal, redirect: "manual" });
     if (status !== 200 || body === null) return status;
     const reader = body.getReader();
     const bytes = new Uint8Array(max);

@@ -4,6 +4,7 @@ import { backoffMs } from "../backoff";
 import { withToken } from "../site/clientToken";
 import { ServerError, type Server } from "../site/server";
 import { sleep } from "../sleep";
+import type { FileFetch } from "./fetchFile";
 
 /**
  * The error codes that can be temporary, so the upload is retried. `NOT_NAMED` and `OVER_PLEDGE` are included because
@@ -32,6 +33,8 @@ export interface UploadOptions {
   readonly pausesMs?: readonly number[];
   /** The connection to the site whose client token to use. By default, it is the one that uses the global `fetch`. */
   readonly server?: Partial<Server>;
+  /** The function that sends the files. The default is the global `fetch`. */
+  readonly fetcher?: FileFetch;
 }
 
 /**
@@ -45,14 +48,14 @@ export async function uploadFiles(
   origin: string,
   files: readonly Uint8Array[],
   namedBy: NamedBy,
-  { signal = new AbortController().signal, pausesMs = defaultPauses(), server }: UploadOptions = {},
+  { signal = new AbortController().signal, pausesMs = defaultPauses(), server, fetcher = fetch }: UploadOptions = {},
 ): Promise<void> {
   for (const [cid, file] of new Map(files.map((each) => [fileIdOf(each).cid, each]))) {
     for (let attempt = 0; ; attempt++) {
       signal.throwIfAborted();
       const failure = await withToken(
         { fetcher: fetch, ...server, origin },
-        (headers) => put(`${origin}/files/${cid}?${queryOf(namedBy)}`, headers, file, signal),
+        (headers) => put(fetcher, `${origin}/files/${cid}?${queryOf(namedBy)}`, headers, file, signal),
         (error) => error?.code,
       );
       if (failure === undefined) break;
@@ -64,6 +67,7 @@ export async function uploadFiles(
 }
 
 async function put(
+  fetcher: FileFetch,
   url: string,
   headers: Record<string, string>,
   file: Uint8Array,
@@ -75,7 +79,7 @@ async function put(
   signal.addEventListener("abort", end);
   try {
     const body = file as Uint8Array<ArrayBuffer>;
-    const response = await fetch(url, { method: "PUT", headers, body, signal: ended.signal, redirect: "error" });
+    const response = await fetcher(url, { method: "PUT", headers, body, signal: ended.signal, redirect: "error" });
     const text = await startOf(response);
     if (response.status === 200) return undefined;
     const { error, message } = JSON.parse(text) as { readonly error?: unknown; readonly message?: unknown };

@@ -1,14 +1,20 @@
 import { createHash, createPrivateKey, randomBytes, sign } from "node:crypto";
-import type { Configuration } from "openid-client";
+import type { Configuration, CustomFetch } from "openid-client";
 import { PROVIDERS, RETURN_PATH, type ProviderResponse, type ProviderName } from "../../protocol/api/identity";
 import { configError } from "../../runtime/config/settings";
+import { streamingFetcherOf } from "../../runtime/http/fetchFor";
 import { HttpError } from "../../runtime/http/httpError";
+import { requestOnce } from "../../runtime/http/httpRequest";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import type { IdentityConfig } from "./identityConfig";
 import { readPemFile, readSecretFile } from "../../runtime/secrets/secretFile";
 
 const TIMEOUT_SECONDS = 8;
+
+/** Sends the requests of openid-client. Their bodies are forms, and its `timeout` option gives each one a signal. */
+const providerFetch: CustomFetch = (url, { method, headers, body, signal }) =>
+  streamingFetcherOf(requestOnce)(url, { method, headers, body: body?.toString(), signal: signal as AbortSignal });
 const APPLE_SECRET_SECONDS = 300;
 
 type Settings = Pick<IdentityConfig, "origin" | ProviderName>;
@@ -95,6 +101,7 @@ export class Upstreams {
         this.discovered.get(name) ??
         (await client.discovery(issuer, settings.clientId, {}, (...all) => client.ClientSecretPost(secret())(...all), {
           timeout: TIMEOUT_SECONDS,
+          [client.customFetch]: providerFetch,
           // The configuration schema allows plain HTTP only for the local machine.
           execute: issuer.protocol === "http:" ? [client.allowInsecureRequests] : [],
         }));

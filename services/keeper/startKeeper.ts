@@ -11,7 +11,7 @@ import { createHttpApi } from "../../runtime/http/httpApi";
 import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { SignerMetrics } from "../../runtime/metrics/signerMetrics";
-import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, siteRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -113,7 +113,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {
     const url = new URL(`/api${path}`, config.indexer);
     return within(INDEXER.timeoutMs, signal, async (limited) => {
-      const response = await httpRequest(url, limited);
+      const response = await siteRequest(url, limited);
       const text = await readResponseText(response, INDEXER.maxBytes);
       if (response.status !== 200) throw new Error(`The indexer returned HTTP status ${response.status}: ${text}`);
       return JSON.parse(text) as Result;

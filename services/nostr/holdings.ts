@@ -1,8 +1,9 @@
 import type { Views } from "../../protocol/contractAbi";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { VisitorRpc, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
+import { fetcherOf } from "../../runtime/http/fetchFor";
 import { isRateLimited } from "../../runtime/http/httpError";
-import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
+import { siteRequest } from "../../runtime/http/httpRequest";
 import type { Clock } from "../../runtime/ports";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { NostrConfig } from "./nostrConfig";
@@ -11,6 +12,11 @@ const TIMEOUT_MS = 4_000;
 const MAX_RESPONSE_BYTES = 524_288;
 /** Maximum number of pages of items that are read for one owner on layer 2. */
 const MAX_PAGES = 8;
+
+const read = fetcherOf(
+  (url, _signal, parts) => siteRequest(url, AbortSignal.timeout(TIMEOUT_MS), parts),
+  MAX_RESPONSE_BYTES,
+);
 
 /**
  * Reads item ownership and metadata. Both functions reject if a server that they depend on is unavailable, or if
@@ -72,10 +78,4 @@ export function holdingsAt(
 export function accountsAt(config: Pick<NostrConfig, "sequencer">): (address: string) => Promise<boolean> {
   const sequencer = new SequencerApi(config.sequencer, read);
   return async (address) => (await sequencer.accountsOf(address)).length > 0;
-}
-
-async function read(url: string, { body }: { readonly body?: string }) {
-  const response = await httpRequest(new URL(url), AbortSignal.timeout(TIMEOUT_MS), body);
-  const text = await readResponseText(response, MAX_RESPONSE_BYTES);
-  return { ok: response.status === 200, status: response.status, text: async () => text };
 }

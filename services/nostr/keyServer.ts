@@ -6,6 +6,7 @@ import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } fro
 import { callerNamed, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
 import { joinRead } from "../../runtime/chain/readCache";
 import { configError } from "../../runtime/config/settings";
+import { serviceFetch } from "../../runtime/http/fetchFor";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -50,6 +51,8 @@ export class KeyServer {
   join(origin: string, connect: LinkHandlers["connect"], callerOf?: (key: string) => Caller): RelayLink {
     const link: RelayLink = new RelayLink(origin, this.secret, {
       connect,
+      // Like the socket, the request for a client token uses no proxy.
+      server: { origin, fetcher: serviceFetch },
       onState: (isUp) =>
         this.deps.log.info({ relay: origin }, isUp ? "key server connected" : "key server disconnected"),
       wants: ({ kind, id }) => kind === KINDS.question && !this.responded.has(id),

@@ -1,13 +1,12 @@
 import { spawn, type ChildProcess } from "node:child_process";
-import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { get, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { configError } from "../../runtime/config/settings";
+import { ConnectionPool } from "../../runtime/http/outbound/connectionPool";
 import { programPath, requireProgram } from "../../runtime/programs";
 import { expandServers, readTemplate, variablesOf, type HaproxySettings } from "./haproxyConfig";
 
@@ -118,9 +117,11 @@ export class Haproxy {
   /** Returns the metrics of HAProxy's built-in exporter, in Prometheus text format. */
   async metrics(): Promise<string> {
     const socketPath = join(this.directory, "metrics.sock");
-    const request = get({ socketPath, path: "/metrics", agent: false, signal: AbortSignal.timeout(RESPONSE_MS) });
-    const [response] = (await once(request, "response")) as [IncomingMessage];
-    return text(response);
+    const pool = new ConnectionPool({ socket: { socketPath } });
+    const signal = AbortSignal.timeout(RESPONSE_MS);
+    const request = { method: "GET", path: "/metrics", headers: { connection: "close" }, signal };
+    const { body } = await pool.send(new URL("http://localhost"), request);
+    return text(body);
   }
 
   /** Closes all connections, and resolves when the process has exited. */

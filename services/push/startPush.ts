@@ -3,7 +3,7 @@ import { generateVAPIDKeys } from "web-push";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import { repeat } from "../../runtime/async/loop";
 import { anonymousClient, type Client } from "../../runtime/http/client";
-import { fetchFor } from "../../runtime/http/fetchFor";
+import { fetchFor, serviceFetch } from "../../runtime/http/fetchFor";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen } from "../../runtime/http/listen";
 import type { Started, Work } from "../../runtime/lifecycle";
@@ -68,14 +68,14 @@ export async function startPush(
     const store = await PushStore.open(engine, generateVAPIDKeys(), new SecretBox(config.secretsKeyFile));
     await migrate(invitations, INVITATIONS_SCHEMA);
     const subject = pushContact(config.origin);
-    const api = new SequencerApi(config.sequencer, fetch);
+    const api = new SequencerApi(config.sequencer, serviceFetch);
     const { hosts } = config;
     const metrics = new PushMetrics(hosts);
     const claimDelay = new ClaimDelay(clock);
     const sender = { store, api, subject, hosts, metrics, claimDelay, clock, log, request };
     const send = (notification: Notification): Promise<void> => sendNotification(sender, notification, closing.signal);
     const notify = (notification: Notification): void => void send(notification).catch(onError);
-    const indexer = { origin: config.indexer, fetcher: fetch };
+    const indexer = { origin: config.indexer, fetcher: serviceFetch };
     const deadlines = new DeadlineWatcher({ indexer, store, clock, notify: send });
     const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });
     const feed = new SequencerFeed(config.sequencer, turns.topics, (...change) => turns.changed(...change));
@@ -133,7 +133,7 @@ function rulesAt(origin: string): (gameId: bigint) => Promise<Rules | undefined>
   const cache = new LRUCache<bigint, Rules>({
     max: CACHED_RULES,
     fetchMethod: (gameId) =>
-      ask<GameWithRules>({ origin, fetcher: fetch }, `/games/${gameId}`).then(
+      ask<GameWithRules>({ origin, fetcher: serviceFetch }, `/games/${gameId}`).then(
         ({ code, callGas }) => rulesOfCode(code, callGas),
         (error: ServerError) => (["UNKNOWN", "SAMPLES_ONLY"].includes(error.code) ? undefined : Promise.reject(error)),
       ),

@@ -1,7 +1,6 @@
 import { createReadStream, existsSync, statSync } from "node:fs";
-import { request as sendRequest, type IncomingMessage } from "node:http";
 import { join } from "node:path";
-import { pipeline } from "node:stream";
+import { PassThrough, pipeline } from "node:stream";
 import { createGzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
@@ -11,9 +10,11 @@ import { afterDownload } from "../../runtime/http/afterDownload";
 import { clientOf, headersFor } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { ConnectionPool } from "../../runtime/http/outbound/connectionPool";
 import { fetchBlock } from "../../sdk/files/fetchFile";
 import { squareQuery } from "../files/filesApi";
 import { Bans } from "../files/pinning/bans";
+import { peerFetch } from "../files/pinning/peers";
 import { gridAt } from "../files/pinning/sources";
 import { BOARD_LOADER } from "./boardLoader";
 import { acceptsGzip } from "./forward";
@@ -21,6 +22,7 @@ import { CONTENT_ROUTES, isForFiles, isOpenedByBrowser, redirectTo } from "./ori
 import type { WebConfig } from "./webConfig";
 
 const IDLE_TIMEOUT_MS = 30_000;
+const TRANSFERS = new ConnectionPool({ stalledMs: IDLE_TIMEOUT_MS });
 /** The number of responses that may be compressed at once, at about 300 kB each. Further ones are sent uncompressed. */
 export const MAX_COMPRESSIONS = 16;
 /** Statuses and headers of the files service that are passed on. */
@@ -139,7 +141,8 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
   const blockOfPeers = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const { cid } = parseRequest(named, request.params);
     bans.require(cid);
-    const block = await fetchBlock({ origins }, cid, BLOCK_BYTES).catch(() => Promise.reject(filesUnavailable()));
+    const servers = { origins, fetcher: peerFetch };
+    const block = await fetchBlock(servers, cid, BLOCK_BYTES).catch(() => Promise.reject(filesUnavailable()));
     return reply.headers({ ...FILE_HEADERS, ...BLOCK }).send(Buffer.from(block));
   };
   const gridOfPeers = async (request: FastifyRequest) => {
@@ -183,38 +186,31 @@ async function pass(request: FastifyRequest, reply: FastifyReply, settings: Upst
     "x-forwarded-host": host,
     "x-forwarded-proto": protocol,
     ...(range && { range }),
-    // Without keep-alive, the service would reset the connection after an early rejection, which would be lost.
-    ...(method === "PUT" && { "content-length": length ?? 0, connection: "keep-alive" }),
+    ...(method === "PUT" && { "content-length": length ?? "0" }),
   };
   const path = url.replace(/^\/boards\//, "/files/");
-  const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = sendRequest(
-      settings.files,
-      { method, path, headers, timeout: IDLE_TIMEOUT_MS, agent: false },
-      resolve,
-    );
-    sent.on("error", () => reject(filesUnavailable())).on("timeout", () => sent.destroy());
-    reply.raw.once("close", () => {
-      // Drain the body, because a browser reads a rejection only after it has sent everything.
-      raw.unpipe(sent).resume();
-      sent.destroy();
-    });
-    // The service would parse a body without a length as more requests, in which the sender could spoof its IP.
-    if (method === "PUT" && length !== undefined) raw.pipe(sent);
-    else sent.end();
+  // undici destroys a body that the service rejects early, which must not close the client's connection.
+  const body = method === "PUT" && length !== undefined ? raw.pipe(new PassThrough()) : null;
+  const ended = new AbortController();
+  reply.raw.once("close", () => {
+    // Drain the body, because a browser reads a rejection only after it has sent everything.
+    raw.unpipe().resume();
+    ended.abort();
   });
-  const status = response.statusCode ?? 0;
+  const sent = TRANSFERS.send(new URL(settings.files), { method, path, headers, body, signal: ended.signal });
+  const response = await sent.catch(() => Promise.reject(filesUnavailable()));
+  const { status } = response;
   if (!STATUSES.includes(status) && !FAILURES.includes(status)) throw filesUnavailable();
   reply.status(status).headers({ ...FILE_HEADERS, ...own });
-  if (FAILURES.includes(status)) return reply.headers(JSON_RESPONSE).send(response);
+  if (FAILURES.includes(status)) return reply.headers(JSON_RESPONSE).send(response.body);
   const isText = path !== url || url.startsWith("/grid") || (url.startsWith("/ipfs/") && hasFlag(request, "gzip"));
   if (isText && status === 200 && acceptsGzip(request) && settings.compressing.size < MAX_COMPRESSIONS) {
     settings.compressing.add(reply);
     afterDownload(reply, () => settings.compressing.delete(reply));
     return reply
       .headers({ "content-encoding": "gzip", ...VARY })
-      .send(pipeline(response, createGzip(), () => undefined));
+      .send(pipeline(response.body, createGzip(), () => undefined));
   }
   for (const name of PASSED) if (response.headers[name] !== undefined) reply.header(name, response.headers[name]);
-  return reply.send(response);
+  return reply.send(response.body);
 }

@@ -1,7 +1,9 @@
+import { json } from "node:stream/consumers";
 import type { FastifyInstance } from "fastify";
 import { IDENTITY_PATH, RETURN_PATH } from "../../protocol/api/identity";
 import { anonymousClient, clientOf, headersFor } from "../../runtime/http/client";
 import { HttpError } from "../../runtime/http/httpError";
+import { siteRequest, type RequestParts } from "../../runtime/http/httpRequest";
 
 const RESPONSE_TIMEOUT_MS = 20_000;
 const LIMITS = { bodyLimit: 8_192 } as const;
@@ -39,7 +41,7 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
         url,
         method: ["GET", "POST", "OPTIONS"],
         async handler(request, reply) {
-          const { method, headers, body = null, ip, host, protocol } = request;
+          const { method, headers, body, ip, host, protocol } = request;
           if (STANDARD.includes(path)) reply.headers(OPEN);
           if (method === "OPTIONS") return reply.status(204).send();
           const passed = ["content-type", "authorization"].flatMap((name) =>
@@ -50,7 +52,7 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
           const own = { ...headersFor(client), "x-forwarded-host": host, "x-forwarded-proto": protocol };
           const [status, value] = await askJson(upstream + url, {
             method: method === "POST" ? method : "GET",
-            body,
+            body: body as string | undefined,
             headers: { ...Object.fromEntries(passed), ...own },
           });
           if (status === 401) reply.header("www-authenticate", 'Bearer error="invalid_token"');
@@ -61,9 +63,9 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
   });
 }
 
-async function askJson(url: string, init: RequestInit): Promise<readonly [status: number, value: unknown]> {
-  const response = await fetch(url, { ...init, redirect: "error", signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS) })
-    .then(async (given) => [given.status, await given.json()] as const)
+async function askJson(url: string, parts: RequestParts): Promise<readonly [status: number, value: unknown]> {
+  const response = await siteRequest(new URL(url), AbortSignal.timeout(RESPONSE_TIMEOUT_MS), parts)
+    .then(async ({ status, body }) => [status, await json(body)] as const)
     .catch(() => undefined);
   if (response !== undefined && STATUSES.includes(response[0])) return response;
   throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login server is unavailable. Try again later.");

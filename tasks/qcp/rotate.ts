@@ -3,6 +3,7 @@ import type { DeployedContracts } from "../../deploy/deploymentFile/deployedCont
 import { recoverSigner, rotationDigest, type Rotation } from "../../protocol/crosschain/header";
 import { quorumOf, quorumProof } from "../../protocol/crosschain/quorum";
 import { parseRotations } from "../../relayer/cassini/attestor/peerMessages";
+import { commandFetch } from "../../runtime/http/fetchFor";
 import type { RotationAttestation } from "../../runtime/ports";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
@@ -114,11 +115,11 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
 }
 
 async function ask(peerUrl: string, target: bigint, afterEpoch: bigint): Promise<readonly RotationAttestation[]> {
-  const response = await fetch(`${peerUrl}/rotations?target=${target}&afterEpoch=${afterEpoch}`, {
-    signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
-  });
+  const url = `${peerUrl}/rotations?target=${target}&afterEpoch=${afterEpoch}`;
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+  const response = await commandFetch(url, { method: "GET", headers: {}, signal });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
-  return parseRotations(await response.json());
+  return parseRotations(JSON.parse(await response.text()));
 }
 
 function signerOf(digest: string, signature: string): string | undefined {

@@ -4,7 +4,7 @@ import * as z from "zod";
 import { httpUrl, publicHttpUrl } from "../../relayer/config/configSchema";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { parseSettings } from "../../runtime/config/settings";
-import { proxyFor } from "../../runtime/http/outboundProxy";
+import { proxyFor } from "../../runtime/http/outbound/outboundProxy";
 import { withoutCredentials } from "../../runtime/secretUrl";
 import { SignerClient } from "../../runtime/signers/signerClient";
 import { SignerTls } from "../../runtime/signers/signerTls";

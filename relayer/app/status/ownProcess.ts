@@ -1,4 +1,5 @@
 import { within } from "../../../runtime/async/abort";
+import { serviceFetch } from "../../../runtime/http/fetchFor";
 import type { RelayerConfig } from "../../config/config";
 import { progressResponseSchema, type RollupProgress } from "../../layer2/follower/nodeMessages";
 import { ROLE_STATUS_PATH, type RoleStatus } from "../../layer2/probe/roleMonitor";
@@ -29,27 +30,31 @@ function ownUrl({ host, port }: RelayerConfig["api"]): string {
   return `http://${reached.includes(":") ? `[${reached}]` : reached}:${port}`;
 }
 
+const getOwn = (api: RelayerConfig["api"], path: string, signal: AbortSignal) =>
+  serviceFetch(ownUrl(api) + path, { method: "GET", headers: {}, signal });
+
 /** Returns the local relayer process's metrics in Prometheus text format, or an empty string if it does not respond. */
 export function ownMetrics({ api }: RelayerConfig, signal: AbortSignal): Promise<string> {
-  return within(TIMEOUT_MS, signal, async (limited) =>
-    (await fetch(new URL("/metrics", ownUrl(api)), { signal: limited })).text(),
-  ).catch(() => "");
+  return within(TIMEOUT_MS, signal, async (limited) => (await getOwn(api, "/metrics", limited)).text()).catch(() => "");
 }
 
 export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal): Promise<OwnProcess> {
   try {
     return await within(TIMEOUT_MS, signal, async (limited) => {
-      const get = (path: string): Promise<Response> => fetch(new URL(path, ownUrl(config.api)), { signal: limited });
+      const get = (path: string) => getOwn(config.api, path, limited);
       const response = await get("/ready");
-      const { ready, reasons } = (await response.json()) as { readonly ready: boolean; readonly reasons: string[] };
+      const { ready, reasons } = JSON.parse(await response.text()) as {
+        readonly ready: boolean;
+        readonly reasons: string[];
+      };
       const followed = await get("/rollup/progress");
-      const progress = followed.ok ? progressResponseSchema.parse(await followed.json()) : undefined;
+      const progress = followed.ok ? progressResponseSchema.parse(JSON.parse(await followed.text())) : undefined;
       const role = config.roles.sequencer ? await get(ROLE_STATUS_PATH) : undefined;
       return {
         kind: "responding",
         ready,
         reasons,
-        ...(role?.ok === true && { sequencer: (await role.json()) as RoleStatus }),
+        ...(role?.ok === true && { sequencer: JSON.parse(await role.text()) as RoleStatus }),
         progress: progress && { ...progress, invalidBatch: progress.invalidBatch },
       };
     });

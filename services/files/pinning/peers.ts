@@ -1,7 +1,9 @@
 import { buffer } from "node:stream/consumers";
 import { LRUCache } from "lru-cache";
 import { within } from "../../../runtime/async/abort";
+import { streamingFetcherOf } from "../../../runtime/http/fetchFor";
 import { HttpError } from "../../../runtime/http/httpError";
+import { serverRequest } from "../../../runtime/http/httpRequest";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { backoffMs } from "../../../sdk/backoff";
@@ -18,6 +20,9 @@ const BACKOFF = { firstMs: 5_000, maxMs: 3_600_000 } as const;
  * and `own` to the replication of the server owner's files.
  */
 const BELIEVED_MS = { page: 5_000, own: 6 * 3_600_000 } as const;
+
+/** Transfers files to and from the configured file servers. */
+export const peerFetch = streamingFetcherOf(serverRequest);
 
 export interface PeerSettings {
   readonly peers: readonly string[];
@@ -114,7 +119,7 @@ export class Peers {
     };
     if ((await this.space.requireRoom(want, want.size).catch(rejected)) === false) return false;
     for (const peer of this.order) {
-      const servers = { origins: [peer], signal, blockMs: this.settings.blockMs };
+      const servers = { origins: [peer], signal, blockMs: this.settings.blockMs, fetcher: peerFetch };
       const bytes = await this.ask(peer, unavailable, () =>
         want.isLimit ? fetchBlock(servers, want.cid, want.size) : fetchFile(servers, want),
       );
@@ -135,12 +140,11 @@ export class Peers {
     if (status !== 404) return status === 200;
     const upload = async (): Promise<true> => {
       const file = await buffer(this.store.read((await this.store.leavesOf(cid)) ?? []));
-      await uploadFiles(peer, [file], namedBy, { signal, pausesMs: [], server: { isAnonymous: true } }).catch(
-        (error: unknown): never => {
-          this.log.info({ error, peer, cid }, "failed to upload owner's file to peer");
-          throw error;
-        },
-      );
+      const options = { signal, pausesMs: [], server: { isAnonymous: true }, fetcher: peerFetch };
+      await uploadFiles(peer, [file], namedBy, options).catch((error: unknown): never => {
+        this.log.info({ error, peer, cid }, "failed to upload owner's file to peer");
+        throw error;
+      });
       return true;
     };
     return (await this.ask(peer, unavailable, upload)) ?? false;
@@ -166,8 +170,10 @@ export class Peers {
   private statusOf(peer: string, cid: string, signal: AbortSignal): Promise<number> {
     const head = (origin: string): Promise<number> =>
       within(this.settings.blockMs, signal, async (limited) => {
-        return (await fetch(`${origin}/files/${cid}`, { method: "HEAD", redirect: "manual", signal: limited })).status;
+        const { status, body } = await serverRequest(new URL(`${origin}/files/${cid}`), limited, { method: "HEAD" });
+        body.resume();
+        return status;
       });
-    return requestContent(peer, head, this.settings);
+    return requestContent(peer, head, { blockMs: this.settings.blockMs, fetcher: peerFetch });
   }
 }

@@ -13,7 +13,7 @@ import { CID, MAX_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../..
 import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/files/scene";
 import { within } from "../../../runtime/async/abort";
 import { HttpError, rpcUnavailable } from "../../../runtime/http/httpError";
-import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
+import { readResponseText, serverRequest } from "../../../runtime/http/httpRequest";
 import type { Log } from "../../../runtime/log/log";
 
 const READ_MS = 8_000;
@@ -100,7 +100,7 @@ const grid = z.array(parcel).max((2 * GRID_RADIUS + 1) ** 2);
 
 async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, retries = 0): Promise<unknown> {
   const [status, text] = await within(milliseconds, signal, async (limited) => {
-    const response = await httpRequest(new URL(url), limited);
+    const response = await serverRequest(new URL(url), limited);
     return [response.status, await readResponseText(response, MAX_RESPONSE_BYTES)] as const;
   });
   if (status === 200) return JSON.parse(text);

@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
+import { buffer } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { AwsClient } from "aws4fetch";
 import { RelayerError, describeError } from "../../../runtime/errors";
+import { REDIRECT_STATUSES } from "../../../runtime/http/fetchFor";
+import { httpRequest } from "../../../runtime/http/httpRequest";
 import { backoffMs } from "../../../sdk/backoff";
-import { limitConnectionReuse } from "../../../sdk/transport/connectionReuse";
 
 /** Time for a request, including its retries. */
 const REQUEST_MS = 20_000;
@@ -31,18 +33,16 @@ export const s3Failed = (problem: string, cause?: unknown): RelayerError =>
 
 /** Creates a client that retries after network errors and temporary statuses. All of its requests are idempotent. */
 export function s3Client(credentials: S3Credentials): S3Client {
-  limitConnectionReuse();
   const signer = new AwsClient({ ...credentials, service: "s3" });
   return async (method, url, body) => {
     const signal = AbortSignal.timeout(REQUEST_MS);
     // The hash is signed, so the store rejects content that was changed in transit.
     const hash = createHash("sha256").update(body ?? "");
     const headers = { "x-amz-content-sha256": hash.digest("hex") };
-    const init = { method, headers, body: (body ?? null) as Uint8Array<ArrayBuffer> | null };
     for (let attempt = 0; ; attempt++) {
       const isLast = attempt === RETRIES;
       try {
-        const reply = await send(await signer.sign(url, init), signal);
+        const reply = await send(await signer.sign(url, { method, headers }), body, signal);
         if (isLast || (reply.status < 500 && reply.status !== 429)) return reply;
       } catch (error) {
         if (isLast || signal.aborted) throw s3Failed(`does not respond: ${describeError(error)}`, error);
@@ -52,10 +52,11 @@ export function s3Client(credentials: S3Credentials): S3Client {
   };
 }
 
-async function send(signed: Request, signal: AbortSignal): Promise<S3Reply> {
+async function send(signed: Request, body: Uint8Array | undefined, signal: AbortSignal): Promise<S3Reply> {
   // Google Cloud Storage and Cloudflare change this header before the signature is checked, so it must not be signed.
-  signed.headers.set("accept-encoding", "identity");
-  const response = await fetch(signed, { signal, redirect: "error" });
-  const bytes = Buffer.from(await response.arrayBuffer());
-  return { status: response.status, etag: response.headers.get("etag"), bytes };
+  const headers = { ...Object.fromEntries(signed.headers), "accept-encoding": "identity" };
+  const response = await httpRequest(new URL(signed.url), signal, { method: signed.method, headers, body });
+  const bytes = await buffer(response.body);
+  if (REDIRECT_STATUSES.includes(response.status)) throw new Error("unexpected redirect");
+  return { status: response.status, etag: response.headers?.etag ?? null, bytes };
 }

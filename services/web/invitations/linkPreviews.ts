@@ -15,7 +15,9 @@ import { isPicture } from "../../../protocol/game/manifest";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { clientOf, type Client } from "../../../runtime/http/client";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
+import { streamingFetcherOf } from "../../../runtime/http/fetchFor";
 import { notFound, rateLimited } from "../../../runtime/http/httpError";
+import { siteRequest } from "../../../runtime/http/httpRequest";
 import type { Clock } from "../../../runtime/ports";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { nativeSymbolOf } from "../../../sdk/site/server";
@@ -117,7 +119,7 @@ const gameAt = async (app: FastifyInstance, client: Client, game: Subject["game"
 
 const pictureOf = ({ manifest: { picture } }: HostedGame, { appDirectory, files }: Config) =>
   readFile(join(appDirectory, "files", picture.cid))
-    .catch(() => fetchFile({ origins: [files] }, picture))
+    .catch(() => fetchFile({ origins: [files], fetcher: streamingFetcherOf(siteRequest) }, picture))
     .catch(() => undefined);
 
 async function invitationAt(invitations: InvitationStore | undefined, id: string): Promise<Subject | undefined> {

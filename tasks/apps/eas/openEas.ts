@@ -9,6 +9,7 @@ import {
   type AttestationKind,
   type EasAttestation,
 } from "../../../protocol/apps/eas/attestations";
+import { commandFetch } from "../../../runtime/http/fetchFor";
 import { EasReader } from "../../../sdk/eas/easReader";
 import { ask } from "../../../sdk/site/server";
 import { loadDeployed } from "../../openDeployment";
@@ -40,7 +41,7 @@ export async function openEas(session: Session, site?: string): Promise<EasReade
       ? (query) =>
           session.waitFor(
             `the site at ${origin}`,
-            ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`),
+            ask<EasAttestationPage>({ origin, fetcher: commandFetch }, `/api/attestations?${query}`),
           )
       : undefined,
   });

@@ -1,8 +1,11 @@
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import { expect } from "chai";
-import { serviceFetch } from "../../../runtime/http/fetchFor";
+import { serviceFetch, commandFetch, streamingFetcherOf } from "../../../runtime/http/fetchFor";
+import { requestOnce } from "../../../runtime/http/httpRequest";
+import { listen, type Listening } from "../../support/endpoints/loopback";
 
 describe("serviceFetch", () => {
   /** Resolves to the body of the response, or to the error. */
@@ -32,5 +35,43 @@ describe("serviceFetch", () => {
     const late = new AbortController();
     const stalled: RequestListener = (_, response) => response.write("a", () => late.abort());
     expect(await resultOf(stalled, late.signal)).to.be.instanceOf(Error);
+  });
+});
+
+describe("Fetchers and redirects", () => {
+  const { signal } = new AbortController();
+  const post = { method: "POST", headers: { authorization: "token" }, body: "sent", signal };
+  let target: Listening;
+  let redirecting: Listening;
+
+  before(async () => {
+    target = await listen(async (request, response) =>
+      response.end(`${request.method} ${await text(request)} ${request.headers.authorization}`),
+    );
+    // The path is the status to respond with.
+    redirecting = await listen(({ url = "" }, response) =>
+      response.writeHead(Number(url.slice(1)), { location: url === "/308" ? url : target.url }).end(),
+    );
+  });
+  after(() => Promise.all([target.stop(), redirecting.stop()]));
+
+  it("serviceFetch and a streaming fetcher follow no redirect", async () => {
+    for (const fetcher of [serviceFetch, streamingFetcherOf(requestOnce)]) {
+      const response = await fetcher(`${redirecting.url}/307`, post);
+      expect([response.status, await response.text()]).to.deep.equal([307, ""]);
+    }
+  });
+
+  it("commandFetch follows a redirect, and gives another origin no authorization", async () => {
+    expect(await (await commandFetch(`${redirecting.url}/307`, post)).text()).to.equal("POST sent undefined");
+    expect(await (await commandFetch(`${redirecting.url}/303`, post)).text()).to.equal("GET  undefined");
+  });
+
+  it("commandFetch rejects an endless redirect", async () => {
+    expect(await commandFetch(`${redirecting.url}/308`, post).catch((error: unknown) => error)).to.be.instanceOf(Error);
+  });
+
+  it("a streaming fetcher returns a response without a body for status 204", async () => {
+    expect((await streamingFetcherOf(requestOnce)(`${redirecting.url}/204`, post)).body).to.equal(null);
   });
 });

@@ -1,12 +1,22 @@
+import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { mock } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { inspect, promisify } from "node:util";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { ResponseTooLargeError, readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
+import {
+  ResponseTooLargeError,
+  readResponseText,
+  httpRequest,
+  requestOnce,
+  siteRequest,
+  type SendRequest,
+} from "../../../runtime/http/httpRequest";
+import { ConnectionPool } from "../../../runtime/http/outbound/connectionPool";
 
 const MAX_BYTES = 10_000;
 const GZIP = { "content-encoding": "gzip" };
@@ -24,12 +34,13 @@ describe("httpRequest", () => {
   });
   afterEach(() => server.close().closeAllConnections());
 
-  async function ask(listener: RequestListener, host = "127.0.0.1") {
+  async function serve(listener: RequestListener, host = "127.0.0.1"): Promise<URL> {
     end = new AbortController();
-    server = createServer(listener).listen(0, "127.0.0.1");
+    server = createServer({ keepAliveTimeout: 0 }, listener).listen(0, "127.0.0.1");
     await once(server, "listening");
-    return httpRequest(new URL(`http://${host}:${(server.address() as AddressInfo).port}`), end.signal);
+    return new URL(`http://${host}:${(server.address() as AddressInfo).port}`);
   }
+  const ask = async (listener: RequestListener, host?: string) => httpRequest(await serve(listener, host), end.signal);
   const outcome = (listener: RequestListener): Promise<unknown> =>
     ask(listener)
       .then((response) => readResponseText(response, MAX_BYTES))
@@ -39,14 +50,14 @@ describe("httpRequest", () => {
     afterEach(() => mock.restoreAll());
 
     /** Makes a second request after `idleMs`, and returns the number of the request that the server has responded to. */
-    async function secondAfter(idleMs: number): Promise<unknown> {
+    async function secondAfter(idleMs: number, send: SendRequest = httpRequest): Promise<unknown> {
       let requests = 0;
-      await outcome(({ socket }, reply) => (++requests === 2 ? socket.destroy() : reply.end(`${requests}`)));
+      const url = await serve(({ socket }, reply) => (++requests === 2 ? socket.destroy() : reply.end(`${requests}`)));
+      await readResponseText(await send(url, end.signal), MAX_BYTES);
       await nextTurn();
       const later = performance.now() + idleMs;
       mock.method(performance, "now", () => later);
-      const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-      return httpRequest(url, end.signal, "{}").then(
+      return send(url, end.signal, "{}").then(
         (response) => readResponseText(response, MAX_BYTES),
         (error: NodeJS.ErrnoException) => error.code,
       );
@@ -56,9 +67,64 @@ describe("httpRequest", () => {
       expect(await secondAfter(5_000)).to.equal("3");
     });
 
+    for (const [name, send] of Object.entries({ requestOnce, siteRequest })) {
+      it(`does not repeat a request of ${name}`, async () => {
+        expect(await secondAfter(5_000, send)).to.equal("UND_ERR_SOCKET");
+      });
+    }
+
     it("fails if the connection had just been used", async () => {
-      expect(await secondAfter(0)).to.equal("ECONNRESET");
+      expect(await secondAfter(0)).to.equal("UND_ERR_SOCKET");
     });
+  });
+
+  it("reuses a connection that has been idle for 25 seconds", async () => {
+    const url = await serve(({ socket }, reply) => reply.end(`${socket.remotePort}`));
+    const portUsed = async () => readResponseText(await httpRequest(url, end.signal), MAX_BYTES);
+    const first = await portUsed();
+    await nextTurn();
+    const later = performance.now() + 25_000;
+    const clock = mock.method(performance, "now", () => later);
+    expect(await portUsed().finally(() => clock.mock.restore())).to.equal(first);
+  });
+
+  it("sends the credentials in a URL as basic authentication, and leaves the URL out of an error", async () => {
+    const url = await serve(({ url, headers, socket }, reply) =>
+      url === "/" ? reply.end(headers.authorization) : socket.destroy(),
+    );
+    url.username = "user";
+    url.password = "secret%40";
+    expect(await readResponseText(await httpRequest(url, end.signal), MAX_BYTES)).to.equal(
+      `Basic ${btoa("user:secret@")}`,
+    );
+    const error = await httpRequest(new URL("/secret?secret", url), end.signal).catch((thrown: unknown) => thrown);
+    expect(error).to.be.instanceOf(Error);
+    expect(inspect(error, { depth: null })).not.to.include("secret");
+  });
+
+  it("installs no global dispatcher, which fetch and Hardhat would use", async () => {
+    const url = await serve((_, reply) => reply.end());
+    const program = `
+      const dispatchers = () => [1, 2].map((version) => globalThis[Symbol.for("undici.globalDispatcher." + version)]);
+      const { undici } = require("./runtime/http/outbound/undici.ts");
+      const before = dispatchers();
+      const { Client, request } = undici();
+      request.call(new Client("${url.origin}"), { method: "GET", path: "/" }).then(() => {
+        console.log(dispatchers().every((dispatcher, at) => dispatcher === before[at]));
+      });`;
+    const { stdout } = await promisify(execFile)(process.execPath, ["--require", "tsx/cjs", "--eval", program]);
+    expect(stdout).to.equal("true\n");
+  });
+
+  it("closes a stalled connection in the middle of a response if its pool limits that", async () => {
+    const url = await serve((_, reply) => reply.write("first"));
+    const pool = new ConnectionPool({ stalledMs: 50 });
+    const reading = pool.send(url, { method: "GET", path: "/", signal: end.signal }).then(({ body }) => body.toArray());
+    expect(await reading.catch((error: unknown) => error)).to.be.instanceOf(Error);
+  });
+
+  it("drops a byte order mark", async () => {
+    expect(await outcome((_, reply) => reply.end("\uFEFF{}"))).to.equal("{}");
   });
 
   it("decompresses a gzip response", async () => {

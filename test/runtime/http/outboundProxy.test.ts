@@ -1,13 +1,27 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server } from "node:http";
-import { Agent, get } from "node:https";
+import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
-import type { TLSSocket } from "node:tls";
+import { mock } from "node:test";
+import tls, { getCACertificates, setDefaultCACertificates, type ConnectionOptions } from "node:tls";
 import { expect } from "chai";
-import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
-import { proxyFor, tunnelling, type Tunnelled } from "../../../runtime/http/outboundProxy";
-import { startHttp2Server } from "../../support/http/http2Server";
+import {
+  readResponseText,
+  httpRequest,
+  publicRequest,
+  requestOnce,
+  serverRequest,
+  siteRequest,
+  type HttpResponse,
+} from "../../../runtime/http/httpRequest";
+import { proxyFor } from "../../../runtime/http/outbound/outboundProxy";
+import { PrivateIpError } from "../../../runtime/http/publicIp";
+import { startWorker } from "../../../runtime/threads/startWorker";
+import { ThreadLink } from "../../../runtime/threads/threadLink";
+import { PROXIED_HOST, selfSignedCertificate } from "../../support/http/certificate";
+import { type ClientCalls } from "../../support/http/clients";
+import { startHttp2Server, type Http2Server } from "../../support/http/http2Server";
 
 describe("Outbound HTTP proxy", () => {
   it("picks HTTPS_PROXY or HTTP_PROXY by the URL's scheme, unless NO_PROXY lists the host", () => {
@@ -17,6 +31,8 @@ describe("Outbound HTTP proxy", () => {
       ["https://rpc.example", both, "secure:1"],
       ["http://rpc.example", both, "plain:2"],
       ["https://rpc.example", plain, "plain:2"],
+      ["https://localhost", both, undefined],
+      ["http://[::1]", both, undefined],
       ["https://rpc.example", { https_proxy: "" }, undefined],
       ["https://rpc.example", { ...both, no_proxy: "*" }, undefined],
       ["https://rpc.example", { ...both, NO_PROXY: "other, .Example" }, undefined],
@@ -28,18 +44,97 @@ describe("Outbound HTTP proxy", () => {
     expect(() => proxyFor(new URL("http://rpc.example"), { http_proxy: "socks5://proxy" })).to.throw(Error);
   });
 
-  it("gives a request its tunnel only after the TLS handshake, whose bytes Node would take for a stray response", async () => {
-    const { target, stop } = await startHttp2Server();
-    try {
-      const route: Tunnelled = { tunnel: { proxy: new URL(target.proxy), signal: new AbortController().signal } };
-      const request = get(target.url, { agent: tunnelling(new Agent()), ca: target.cert, ...route });
-      const [socket] = (await once(request, "socket")) as [TLSSocket];
-      const isSecure = socket.authorized;
-      await once(request, "response");
-      expect(isSecure).to.equal(true);
-    } finally {
-      stop();
+  describe("with a proxy that connects every tunnel to one TLS server", () => {
+    const environment = process.env;
+    const { signal } = new AbortController();
+    let server: Http2Server;
+    let trusted: string[];
+    const at = (host: string): URL => new URL(server.target.url.replace("127.0.0.1", host));
+    const outcomeOf = (response: Promise<HttpResponse>): Promise<unknown> =>
+      response.then(
+        ({ status, body }) => body.toArray().then(() => status),
+        (error: unknown) => error,
+      );
+
+    beforeEach(async () => {
+      server = await startHttp2Server();
+      trusted = getCACertificates();
+      process.env = { HTTPS_PROXY: server.target.proxy, NODE_USE_ENV_PROXY: "1" };
+      // A direct connection also leads to the server, whatever its host is. No name is resolved.
+      const { connect } = tls;
+      mock.method(tls, "connect", (options: ConnectionOptions) =>
+        connect(options.socket === undefined ? { ...options, host: "127.0.0.1" } : options),
+      );
+    });
+    afterEach(() => {
+      mock.restoreAll();
+      process.env = environment;
+      setDefaultCACertificates(trusted);
+      server.stop();
+    });
+
+    for (const [name, send, host, tunnels] of [
+      ["httpRequest", httpRequest, PROXIED_HOST, 1],
+      ["httpRequest", httpRequest, "127.0.0.1", 0],
+      ["requestOnce", requestOnce, PROXIED_HOST, 1],
+      ["requestOnce", requestOnce, "127.0.0.1", 0],
+      ["serverRequest", serverRequest, PROXIED_HOST, 1],
+      ["serverRequest", serverRequest, "10.0.0.2", 0],
+      ["siteRequest", siteRequest, PROXIED_HOST, 0],
+      ["siteRequest", siteRequest, "10.0.0.2", 0],
+    ] as const) {
+      it(`${name} reaches ${host} ${tunnels === 0 ? "directly" : "through the proxy"}`, async () => {
+        setDefaultCACertificates([server.target.cert]);
+        expect(await outcomeOf(send(at(host), signal))).to.equal(200);
+        expect(server.tunnels).to.have.length(tunnels);
+      });
     }
+
+    it("checks the server's certificate inside the tunnel, and shares no connection between credentials", async () => {
+      const credentials = { ca: server.target.cert };
+      expect(await outcomeOf(httpRequest(at(PROXIED_HOST), signal, undefined, credentials))).to.equal(200);
+      expect(await outcomeOf(httpRequest(at(PROXIED_HOST), signal))).to.be.instanceOf(Error);
+      const misnamed = await outcomeOf(httpRequest(at("other.invalid"), signal, undefined, credentials));
+      expect(misnamed).to.have.property("code", "ERR_TLS_CERT_ALTNAME_INVALID");
+    });
+
+    it("publicRequest rejects a private address without asking the proxy, even if a connection to it is open", async () => {
+      setDefaultCACertificates([server.target.cert]);
+      await outcomeOf(httpRequest(at("127.0.0.1"), signal));
+      for (const host of ["127.0.0.1", "10.0.0.2"]) {
+        expect(await outcomeOf(publicRequest(at(host), signal))).to.be.instanceOf(PrivateIpError);
+      }
+      const named = new URL(`http://localhost:${at("localhost").port}`);
+      expect(await outcomeOf(publicRequest(named, signal))).to.be.instanceOf(PrivateIpError);
+      expect(server.tunnels).to.deep.equal([]);
+    });
+
+    it("checks the certificate of an HTTPS proxy against the proxy's own address", async () => {
+      const credentials = selfSignedCertificate();
+      const proxy = createSecureServer(credentials).listen(0, "127.0.0.1");
+      proxy.on("connect", (_, socket) => socket.end("HTTP/1.1 407 No\r\n\r\n"));
+      await once(proxy, "listening");
+      setDefaultCACertificates([credentials.cert]);
+      process.env = { https_proxy: `https://127.0.0.1:${(proxy.address() as AddressInfo).port}` };
+      const outcome = await outcomeOf(httpRequest(at("other.invalid"), signal));
+      proxy.close();
+      expect(`${outcome}`).to.include("407");
+    });
+
+    it("uses no proxy for a call within the site in a thread that starts with NODE_USE_ENV_PROXY", async () => {
+      const env = { NODE_USE_ENV_PROXY: "1", https_proxy: server.target.proxy };
+      const worker = startWorker(require.resolve("../../support/http/clientThread"), { env });
+      const link = new ThreadLink<ClientCalls>(worker, {});
+      try {
+        for (const name of ["fetchFor", "httpRequest", "the probe", "the web server's proxy"] as const) {
+          await link.ask("open", name, server.target);
+          await link.ask("send", signal);
+        }
+        expect(server.tunnels).to.deep.equal([]);
+      } finally {
+        await worker.terminate();
+      }
+    });
   });
 
   describe("httpRequest with http_proxy set", () => {
@@ -99,12 +194,14 @@ describe("Outbound HTTP proxy", () => {
       expect(await response).to.be.instanceOf(Error);
     });
 
-    it("fails if the proxy responds with 407, or if the signal aborts while the proxy has not responded", async () => {
+    it("fails and closes the tunnel if the proxy responds with 407, or if the signal aborts while the proxy has not responded", async () => {
       for (const act of [(socket: Duplex) => socket.write("HTTP/1.1 407 No\r\n\r\n"), () => end.abort()]) {
         const response = ask("http://other.example");
         const [, socket] = await tunnel();
         act(socket);
+        const closing = once(socket.resume(), "end");
         expect(await response).to.be.instanceOf(Error);
+        await closing;
         socket.destroy();
       }
     });

@@ -44,6 +44,9 @@ export async function serve(respond: (request: ForwardedRequest) => Promise<Forw
  */
 export class RestartableSequencer {
   url = "";
+  /** Stands between the clients and the sequencer, as a proxy does. `pass` gives the request to the sequencer. */
+  intercept = (_request: ForwardedRequest, pass: () => Promise<ForwardedResponse>): Promise<ForwardedResponse> =>
+    pass();
   private readonly codes = new RuleBook(ethers.provider);
   private inputs: Input[] = [];
   private savedCount = 0;
@@ -62,7 +65,7 @@ export class RestartableSequencer {
     await sequencer.launch();
     const { url, close } = await serve(async (request) => {
       await sequencer.readQueue();
-      return sequencer.respond(request);
+      return sequencer.intercept(request, () => sequencer.respond(request));
     });
     sequencer.url = url;
     sequencer.closeServer = close;

@@ -3,6 +3,7 @@ import { PassThrough } from "node:stream";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { parseEther } from "ethers";
+import type { ForwardedResponse } from "../../../relayer/layer2/sequencer/api/router";
 import { SequencerApi, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import type { Table } from "../../../tasks/game/play";
 import type { L2Table } from "../../../tasks/layer2/play";
@@ -15,7 +16,6 @@ const PAYMENT = { amount: "0.5", to: BOB };
 const GAME = { game: TIC_TAC_TOE, stake: "0.5" };
 
 describe("A task that is run again after it did not finish", () => {
-  const { fetch: realFetch } = globalThis;
   const { XDG_STATE_HOME: stateFolder } = process.env;
   let fixture: TasksFixture;
   let sequencer: RestartableSequencer;
@@ -25,12 +25,11 @@ describe("A task that is run again after it did not finish", () => {
   beforeEach(async () => {
     fixture = await loadFixture(stockedLayer2);
     sequencer = await RestartableSequencer.start(fixture.deployment.rollup!);
-    api = new SequencerApi(sequencer.url, realFetch);
+    api = new SequencerApi(sequencer.url, fetch);
     folder = temporaryFolder("records-");
     process.env.XDG_STATE_HOME = folder;
   });
   afterEach(async () => {
-    globalThis.fetch = realFetch;
     if (stateFolder === undefined) delete process.env.XDG_STATE_HOME;
     else process.env.XDG_STATE_HOME = stateFolder;
     await sequencer.stop();
@@ -44,11 +43,11 @@ describe("A task that is run again after it did not finish", () => {
     readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".json"));
 
   /** Replaces the response to the next submission. Returns the bodies of that submission and of all later ones. */
-  function answerOnce(response: Response, isExecuted: boolean): readonly unknown[] {
+  function answerOnce(response: ForwardedResponse, isExecuted: boolean): readonly unknown[] {
     const bodies: unknown[] = [];
-    globalThis.fetch = async (url, init) => {
-      if (init?.method !== "POST" || bodies.push(init.body) > 1) return realFetch(url, init);
-      if (isExecuted) await realFetch(url, init);
+    sequencer.intercept = async ({ method, body = [] }, pass) => {
+      if (method !== "POST" || bodies.push(Buffer.from(body).toString("hex")) > 1) return pass();
+      if (isExecuted) await pass();
       return response;
     };
     return bodies;
@@ -56,7 +55,7 @@ describe("A task that is run again after it did not finish", () => {
 
   /** Runs a task whose submission fails in a way that leaves its outcome unknown. */
   async function interrupt(task: string, args: object, isExecuted: boolean): Promise<readonly unknown[]> {
-    const bodies = answerOnce(new Response("Internal Server Error", { status: 500 }), isExecuted);
+    const bodies = answerOnce({ status: 500, body: "Internal Server Error" }, isExecuted);
     await errorMessageOf(ask(task, args));
     expect(records()).to.have.length(1);
     return bodies;
@@ -109,7 +108,7 @@ describe("A task that is run again after it did not finish", () => {
     });
 
     it("leaves no record if the sequencer rejects the only copy", async () => {
-      answerOnce(Response.json({ error: "RATE_LIMITED", message: "Wait" }, { status: 429 }), false);
+      answerOnce({ status: 429, body: JSON.stringify({ error: "RATE_LIMITED", message: "Wait" }) }, false);
       expect(await errorMessageOf(ask("layer2:transfer", PAYMENT))).to.contain("RATE_LIMITED");
       await ask("layer2:grant-key", { key: CAROL });
       const overBudget = { ...GAME, from: CAROL, account: `${(await account()).index}` };

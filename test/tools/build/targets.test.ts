@@ -51,6 +51,7 @@ const SERVER_LIBRARIES = [
   "pino",
   "prom-client",
   "tldts",
+  "undici",
   "valibot",
   "web-push",
   "ws",
