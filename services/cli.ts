@@ -12,12 +12,16 @@ import { reportAction, type Report } from "../runtime/reportCommand";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
 import { keepOutOfGit } from "../sdk/store/gitIgnore";
+import { PROXY } from "./proxy/declaration";
+import { WEB_PORT } from "./site/sharedSettings";
+import { SUPERVISOR } from "./supervisor/declaration";
 import type { SiteInitOptions } from "./supervisor/initSite";
-import { SERVICES } from "./supervisor/services";
+import { SERVICE_LIST } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
-import { originWarnings } from "./supervisor/siteOrigins";
-import { sharedEndpointWarnings } from "./supervisor/visitorProviders";
-import { siteStoreChoices } from "./supervisor/storeChoices";
+import { originWarnings } from "./supervisor/config/siteOrigins";
+import { startService } from "./supervisor/startService";
+import { sharedEndpointWarnings } from "./supervisor/config/visitorProviders";
+import { siteStoreChoices } from "./supervisor/storage/storeChoices";
 import { announceWait } from "../sdk/announceWait";
 import { print } from "../sdk/terminal";
 
@@ -63,7 +67,7 @@ function addReport(name: string, description: string, report: (site: SiteConfig)
   reportAction(command, ({ config }: SiteOptions) => report(loadSiteConfig(config, process.env)));
 }
 
-withInitOptions(withConfig("init"), 7_480)
+withInitOptions(withConfig("init"), WEB_PORT)
   .option(
     "--domain <host>",
     "domain at which players reach the site, such as play.example (required after the deployment)",
@@ -82,7 +86,7 @@ add("add-keeper", "create the keeper's key and add it to a configuration file th
 });
 
 withConfig("proxy")
-  .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificates (lego)")
+  .description(PROXY.description)
   .action(async ({ config }: { readonly config: string }) => {
     const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config, process.env);
     // The folder holds the private keys of the certificates.
@@ -101,13 +105,13 @@ withConfig("proxy")
     });
   });
 
-add("run", "run the preflight checks, then start and supervise all services", async (site, { yes = false, first }) => {
-  const { siteData } = await import("./supervisor/siteData");
+add("run", SUPERVISOR.description, async (site, { yes = false, first }) => {
+  const { siteData } = await import("./supervisor/storage/siteData");
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
   const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
   keepSecretsOutOfGit(site.path);
   requireRemoteStores(siteStoreChoices(site));
-  keepDataOutOfGit(siteData(site));
+  keepDataOutOfGit(await siteData(site));
   const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
   const report = site.layout.machine && (await machineReport(site));
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, print);
@@ -127,7 +131,7 @@ addReport("doctor", "check the site's ports, RPC endpoints, contracts, keys, bal
   const warnings = [...originWarnings(site), ...keeperWarnings(site)];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
-  const { databaseWarnings, doctorFindings } = await import("./supervisor/siteFindings");
+  const { databaseWarnings, doctorFindings } = await import("./supervisor/doctor/siteFindings");
   const check = async () => {
     const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
     warnings.push(...sharedEndpointWarnings(site), ...(await databaseWarnings(site)));
@@ -140,7 +144,7 @@ addReport("doctor", "check the site's ports, RPC endpoints, contracts, keys, bal
 });
 
 addReport("status", "show the health of the services, balances, disks, the rollup and the quorum", async (site) => {
-  const { statusFindings } = await import("./supervisor/siteFindings");
+  const { statusFindings } = await import("./supervisor/doctor/siteFindings");
   const findings = await announceWait("the services and RPC endpoints", statusFindings(site, signal));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
 });
@@ -155,12 +159,13 @@ add("rebuild-indexer", "make the indexer read the chains again, and keep its sig
 
 addBackupCommands(program, {
   name: "site",
-  plan: async (config) => (await import("./supervisor/siteData")).siteBackupPlan(loadSiteConfig(config, process.env)),
-  restored: async (config) => (await import("./supervisor/siteData")).finishSiteRestore(config),
+  plan: async (config) =>
+    (await import("./supervisor/storage/siteData")).siteBackupPlan(loadSiteConfig(config, process.env)),
+  restored: async (config) => (await import("./supervisor/storage/siteData")).finishSiteRestore(config),
 });
 
 addMoveCommand(program, async ({ config }) =>
-  (await import("./supervisor/siteMoves")).planSiteMove(loadSiteConfig(config, process.env)),
+  (await import("./supervisor/storage/siteMoves")).planSiteMove(loadSiteConfig(config, process.env)),
 );
 
 program
@@ -185,7 +190,8 @@ program
     process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startMirror(options, log));
   });
 
-for (const [name, { description, isBackground, isUrgent, start }] of Object.entries(SERVICES)) {
+for (const service of SERVICE_LIST) {
+  const { name, description, isBackground, isUrgent } = service.declaration;
   add(name, `run only this service: ${description}`, async (site, { supervised }) => {
     process.title = `cos-gamenet-${name}`;
     // Stop when the supervisor disconnects, so that killing it leaves no orphaned processes.
@@ -199,7 +205,7 @@ for (const [name, { description, isBackground, isUrgent, start }] of Object.entr
     if (isUrgent) raisePriority();
     await useFastKeccak();
     return serve({ operator: name, level: site.logLevel }, async (log) => {
-      const started = await start(site, log, signal);
+      const started = await startService(service, site, log, signal);
       await recordRemoteStores(choices, log);
       log.info({ address: started.address }, `${name} started`);
       return started;

@@ -2,11 +2,15 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { plainFiles, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
 import { unlessMissing } from "../../runtime/files/unlessMissing";
+import type { ServiceStorage } from "../site/serviceStorage";
 import { remoteBucket } from "./bucketBackup";
 import type { FilesConfig } from "./filesConfig";
 import { openS3 } from "./openBucket";
 import { storedCatalog } from "./pinning/catalog";
 import { PARTIALS } from "./store/diskBucket";
+
+/** The files are copied last, so that a backup has every file that the other services refer to. */
+export const STORAGE: ServiceStorage<FilesConfig> = { data: filesData, backupOrder: 1 };
 
 /** Lists the file server's data. */
 export function filesData({ directory, s3 }: FilesConfig): readonly DataItem[] {

@@ -19,3 +19,9 @@ export interface ServiceDeclaration extends ServerDeclaration {
   /** Set for a service that has to finish its work after SIGTERM. The other services keep running until it has. */
   readonly stopsFirst?: true;
 }
+
+/** The declaration of a service that has a database. */
+export interface WithDatabase {
+  readonly name: string;
+  readonly store: { readonly sqlite: string };
+}

@@ -11,5 +11,6 @@ export const portNumber = z.int(PORT).min(1, PORT).max(65_535, PORT);
 /** Schema of a server's `port`. Its default follows from the declaration's `portOffset`. */
 export const portSetting = portNumber.optional().describe("Port to listen on.");
 export const hostSetting = z.string().min(1).default(LOOPBACK).describe("IP address to listen on.");
+export const label = z.string().min(1).max(40);
 export const postgresSetting = z.string().min(1).optional();
 export const senderSetting = documentSchema.shape.sender.unwrap();

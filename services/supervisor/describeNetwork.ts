@@ -15,7 +15,8 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { loadRoster } from "../bots/botKeys";
-import type { SiteChain, SiteConfig } from "./siteConfig";
+import type { SiteChain } from "../site/siteChain";
+import type { SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
 
 /** Interval between attempts to read a lockbox's token. */

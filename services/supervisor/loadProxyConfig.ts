@@ -1,6 +1,7 @@
 import { dirname, join, resolve } from "node:path";
 import { configError } from "../../runtime/config/settings";
 import type { Listening } from "../../runtime/http/listen";
+import { PROXY } from "../proxy/declaration";
 import {
   HAPROXY_CONFIG,
   everyAddress,
@@ -8,9 +9,12 @@ import {
   type OwnCertificate,
   type ProxyConfig,
 } from "../proxy/proxyConfig";
-import { hostOn, layoutOf, type Layout } from "./machines";
-import { SITE_FILES, urlOf, withSiteFile, type SiteFile } from "./siteConfig";
-import { requireSeparateOrigins } from "./siteOrigins";
+import { hostOn, type Layout } from "../site/layout";
+import { urlOf } from "../site/serverUrl";
+import { withSiteFile, type SiteFile } from "./config/siteSchema";
+import { layoutOf } from "./config/machines";
+import { SITE_FILES } from "./siteConfig";
+import { requireSeparateOrigins } from "./config/siteOrigins";
 
 type PlacedProxy = ProxyConfig & { readonly layout: Layout };
 
@@ -74,7 +78,7 @@ function resolveProxy(file: SiteFile, path: string, env: NodeJS.ProcessEnv): Pla
     tokenSecretFile: resolve(folder, file.tokenSecretFile ?? join(directory, "token-secret")),
     domains: isPublic ? domains : [],
     acme,
-    monitor: { host: hostOn(layout, file.monitor.host), port: proxy.monitorPort ?? web.port + 9 },
+    monitor: { host: hostOn(layout, file.monitor.host), port: proxy.monitorPort ?? web.port + PROXY.portOffset },
     layout,
   };
 }

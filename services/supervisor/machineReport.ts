@@ -9,8 +9,9 @@ import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { VERSION_TEXT } from "../../runtime/version";
 import { databaseIdOf } from "../../runtime/sql/postgresUrl";
-import type { Layout } from "./machines";
-import { withSiteFile, type SiteConfig } from "./siteConfig";
+import type { Layout } from "../site/layout";
+import { withSiteFile } from "./config/siteSchema";
+import type { SiteConfig } from "./siteConfig";
 import { loadSecret } from "../../runtime/http/tokens";
 
 /** The route at which each of a site's machines serves its `MachineReport` to the private network. */

@@ -6,11 +6,11 @@ import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
 import type { ContractCheck } from "../../runtime/chain/contractCheck";
 import { RelayerError } from "../../runtime/errors";
 import { launch, formatLaunch, planLaunch } from "./launch";
-import { launchFindings } from "./launchFindings";
+import { launchFindings } from "./doctor/launchFindings";
 import { requireServable } from "./requireServable";
 import type { SiteConfig } from "./siteConfig";
 import { storedFacts, siteFacts } from "./siteFacts";
-import { chainFindings, machineFindings } from "./siteFindings";
+import { chainFindings, machineFindings } from "./doctor/siteFindings";
 import { announceWait } from "../../sdk/announceWait";
 import { cleanText } from "../../protocol/input/text";
 

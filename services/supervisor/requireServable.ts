@@ -2,8 +2,8 @@ import { checkableContracts } from "../../protocol/releases/codeMismatch";
 import { checkData } from "../../runtime/backup/checkData";
 import { checkContracts, type ContractCheck } from "../../runtime/chain/contractCheck";
 import type { SiteConfig } from "./siteConfig";
-import { machineData } from "./siteData";
-import { requireOrigin } from "./siteOrigins";
+import { machineData } from "./storage/siteData";
+import { requireOrigin } from "./config/siteOrigins";
 
 /**
  * Checks that this release can serve a site's contracts and the stores of this machine, before any service changes one.
@@ -15,6 +15,6 @@ export async function requireServable(site: SiteConfig, signal: AbortSignal): Pr
   requireOrigin(site, site.chains[0].chainId);
   const checks = site.chains.map((chain) => checkContracts(chain, checkableContracts(chain.deploymentFile), signal));
   const outcomes = await Promise.all(checks);
-  await checkData(machineData(site));
+  await checkData(await machineData(site));
   return outcomes;
 }

@@ -12,8 +12,8 @@ import { addressOf, type KeySource } from "../../runtime/config/keystore";
 import { fullReserve } from "../../runtime/files/diskReserve";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock as clock } from "../../runtime/systemClock";
-import { servicesOf } from "./services";
 import type { SiteConfig } from "./siteConfig";
+import { servicesOf } from "./siteServices";
 
 /**
  * Returns the checks that concern a site as a whole, which its supervisor runs. The sequencer, the sponsor and the

@@ -7,11 +7,12 @@ import type { Started } from "../../runtime/lifecycle";
 import { withBuildInfo } from "../../runtime/metrics/buildInfo";
 import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
 import type { ReadinessReport } from "../../runtime/metrics/readiness";
+import { urlOf } from "../site/serverUrl";
 import { ServiceProcess, type ProcessDeps } from "./serviceProcess";
-import { servicesOf } from "./services";
 import { supervisorChecks } from "./siteChecks";
-import { urlOf, type SiteConfig } from "./siteConfig";
+import type { SiteConfig } from "./siteConfig";
 import { SiteMetrics, mergeMetrics } from "./siteMetrics";
+import { servicesOf } from "./siteServices";
 
 const RESPONSE_TIMEOUT_MS = 5_000;
 const MAX_RESPONSE_BYTES = 4_000_000;

@@ -35,13 +35,20 @@ export const webSettings = z.strictObject({
     .default(200),
 });
 
-export const webSection = webSettings
-  .extend({
-    host: hostSetting,
-    port: portNumber.max(65_521).default(WEB_PORT),
-    totalCallsPerSecond: webSettings.shape.totalCallsPerSecond.unwrap().optional(),
-  })
-  .prefault({});
+/**
+ * Returns the schema of the section `web`.
+ * @param highestOffset The number of ports after `web.port` that the other services use by default.
+ */
+export const webSectionFor = (highestOffset: number) =>
+  webSettings
+    .extend({
+      host: hostSetting,
+      port: portNumber.max(65_535 - highestOffset).default(WEB_PORT),
+      totalCallsPerSecond: webSettings.shape.totalCallsPerSecond.unwrap().optional(),
+    })
+    .prefault({});
+
+export const webSection = webSectionFor(0);
 
 /** Configuration of the web process. It has no private keys. */
 export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Listening {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { toJSONSchema } from "zod";
+import { siteSchema } from "../../services/supervisor/config/siteSchema";
 import { SERVICES } from "../../services/supervisor/services";
-import { siteSchema } from "../../services/supervisor/siteConfig";
 
 const NAMES = Object.keys(SERVICES);
 

@@ -5,7 +5,7 @@ import { WebSocket } from "ws";
 import { RPC_PERCENT } from "../../runtime/chain/endpoints/visitorRpc";
 import type { Closable } from "../../runtime/lifecycle";
 import { ROUTES } from "../../services/indexer/api/routes/routes";
-import { sharedEndpointWarnings } from "../../services/supervisor/visitorProviders";
+import { sharedEndpointWarnings } from "../../services/supervisor/config/visitorProviders";
 import { CONTRACT, FLOODS, call, startSite, times } from "../support/scenes/publicSite";
 
 describe("Site services: limits on public traffic", () => {

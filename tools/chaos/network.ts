@@ -13,9 +13,11 @@ import { createLinkedToken, type LinkedToken } from "../../devnet/tokens";
 import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { mined } from "../../sdk/chain/mined";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { urlOf } from "../../services/site/serverUrl";
 import { launch } from "../../services/supervisor/launch";
-import { SERVICES, servicesOf } from "../../services/supervisor/services";
-import { loadSiteConfig, urlOf, type SiteConfig } from "../../services/supervisor/siteConfig";
+import { SERVICES } from "../../services/supervisor/services";
+import { loadSiteConfig, type SiteConfig } from "../../services/supervisor/siteConfig";
+import { servicesOf } from "../../services/supervisor/siteServices";
 import { SequencerPair } from "./failover/sequencerPair";
 import { startSharedLog, type SharedLog } from "./failover/sharedLog";
 

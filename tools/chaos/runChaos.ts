@@ -6,7 +6,7 @@ import { ACCOUNTS, type LocalChain } from "../../devnet/network";
 import { INTERRUPTED, runAndExit } from "../../devnet/runAndExit";
 import { until } from "../../devnet/site/passTime";
 import { useFastKeccak } from "../../runtime/fastKeccak";
-import { urlOf } from "../../services/supervisor/siteConfig";
+import { urlOf } from "../../services/site/serverUrl";
 import { Actor } from "./actors/actor";
 import { auditAll } from "./audit/all";
 import { Burners } from "./actors/burners";

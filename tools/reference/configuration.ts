@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type * as z from "zod";
 import { documentSchema } from "../../relayer/config/configSchema";
-import { siteSchema } from "../../services/supervisor/siteConfig";
+import { siteSchema } from "../../services/supervisor/config/siteSchema";
 import { inputOf, keyTable } from "./jsonSchema";
 import { code, fenced, pageOf, type Pages } from "../docs/blocks";
 

@@ -5,7 +5,7 @@ import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { WHOLE_CLOCK } from "../../relayer/layer2/sequencer/quotas/costs";
 import { MAX_IN_SEGMENT } from "../../protocol/layer2/batches/meter";
 import { DEFAULT_CONNECTIONS, SHARES } from "../../services/proxy/haproxyConfig";
-import { NEARLY_REACHED } from "../../services/supervisor/limitFindings";
+import { NEARLY_REACHED } from "../../services/supervisor/doctor/limitFindings";
 import { recorded } from "../bench/record";
 import { GAME_SECONDS, GAME_TRANSACTIONS } from "../bench/tables/game";
 import { code } from "../docs/blocks";

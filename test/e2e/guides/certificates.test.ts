@@ -20,7 +20,7 @@ import { FIRST_PAUSE_MS } from "../../../services/proxy/orderBackoff";
 import { startProxy } from "../../../services/proxy/startProxy";
 import { edgeSettings } from "../../../services/supervisor/initSite";
 import { loadProxyConfig } from "../../../services/supervisor/loadProxyConfig";
-import { certificateFindings } from "../../../services/supervisor/proxyFindings";
+import { certificateFindings } from "../../../services/supervisor/doctor/proxyFindings";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LONG_WAIT, until } from "../../support/until";
 

@@ -18,7 +18,7 @@ import { Tokens } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
 import { HAPROXY_CONFIG } from "../../../services/proxy/proxyConfig";
-import { findingsOfLimits } from "../../../services/supervisor/limitFindings";
+import { findingsOfLimits } from "../../../services/supervisor/doctor/limitFindings";
 import { buildWeb } from "../../../services/web/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LONG_WAIT, until } from "../../support/until";

@@ -13,7 +13,7 @@ import type { RelayerError } from "../../../runtime/errors";
 import { createLog } from "../../../runtime/log/log";
 import { Metrics } from "../../../runtime/metrics/metrics";
 import { systemClock } from "../../../runtime/systemClock";
-import { statusFindings } from "../../../services/supervisor/siteFindings";
+import { statusFindings } from "../../../services/supervisor/doctor/siteFindings";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { listenForRpc, type Listening } from "../../support/endpoints/loopback";
 import { siteOf } from "../../support/scenes/siteFile";

@@ -8,7 +8,7 @@ import { createBackup, type BackupPlan } from "../../../runtime/backup/createBac
 import { database } from "../../../runtime/backup/dataItems";
 import { pathKindOf, portableConfig } from "../../../runtime/backup/portableConfig";
 import { parsePostgresUrl } from "../../../runtime/sql/postgresUrl";
-import { siteSchema } from "../../../services/supervisor/siteConfig";
+import { siteSchema } from "../../../services/supervisor/config/siteSchema";
 import { BACKUP, backUp, restoreElsewhere } from "../../support/backups";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { withSchemas } from "../../../runtime/sql/checkDatabase";

@@ -5,7 +5,7 @@ import { createHttpApi } from "../../../runtime/http/httpApi";
 import { SocketServer } from "../../../runtime/http/socketServer";
 import { serveMetrics } from "../../../runtime/metrics/httpMetrics";
 import { LiveMetrics } from "../../../services/live/liveMetrics";
-import { findingsOfLimits } from "../../../services/supervisor/limitFindings";
+import { findingsOfLimits } from "../../../services/supervisor/doctor/limitFindings";
 import { mergeMetrics } from "../../../services/supervisor/siteMetrics";
 import { until } from "../../support/until";
 

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ProxyMetrics } from "../../../services/proxy/proxyMetrics";
-import { certificateFindings } from "../../../services/supervisor/proxyFindings";
+import { certificateFindings } from "../../../services/supervisor/doctor/proxyFindings";
 
 const DAY = 86_400;
 

@@ -17,7 +17,7 @@ import { BARRED_SAFES_SCHEMA } from "../../../services/keeper/apps/people/barred
 import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
-import { launchFindings } from "../../../services/supervisor/launchFindings";
+import { launchFindings } from "../../../services/supervisor/doctor/launchFindings";
 import { prepareSite } from "../../../services/supervisor/prepareSite";
 import { requireServable } from "../../../services/supervisor/requireServable";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";

@@ -26,13 +26,14 @@ import { startIndexer } from "../../../services/indexer/startIndexer";
 import { startLive } from "../../../services/live/startLive";
 import { startKeeper } from "../../../services/keeper/startKeeper";
 import { startPush } from "../../../services/push/startPush";
+import { urlOf } from "../../../services/site/serverUrl";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
 import { SERVICES } from "../../../services/supervisor/services";
-import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
-import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/siteData";
-import { s3Findings } from "../../../services/supervisor/siteFindings";
-import { siteMoves } from "../../../services/supervisor/siteMoves";
-import { siteStoreChoices } from "../../../services/supervisor/storeChoices";
+import { loadSiteConfig, type SiteConfig } from "../../../services/supervisor/siteConfig";
+import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/storage/siteData";
+import { s3Findings } from "../../../services/supervisor/doctor/siteFindings";
+import { siteMoves } from "../../../services/supervisor/storage/siteMoves";
+import { siteStoreChoices } from "../../../services/supervisor/storage/storeChoices";
 import { backUp, restoreElsewhere } from "../../support/backups";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { failure } from "../../support/expectError";
@@ -183,7 +184,7 @@ describe("Site backup and restore", () => {
     const chat = await openChat(relay, ada.privateKey);
     await chat.chat.bind(chat.sign).finally(chat.close);
     const keys = await jwks(lost);
-    const backup = await backUp(siteBackupPlan(lost));
+    const backup = await backUp(await siteBackupPlan(lost));
 
     // After the backup, Bob gets a gift and gives most of it to Ada.
     expect(await fund(lost, secret, bob.address)).to.equal("OK");
@@ -199,7 +200,7 @@ describe("Site backup and restore", () => {
       { minPause: POLL_MS },
     );
     await stopAll();
-    expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);
+    expect(undeclaredFiles(lost.directory, await siteData(lost))).to.deep.equal([]);
     expect([...BUCKET_FOLDERS, PARTIALS]).to.include.members(readdirSync(lost.files.directory));
     renameSync(lost.directory, `${lost.directory}-lost`);
 
@@ -228,7 +229,7 @@ describe("Site backup and restore", () => {
 
   it("has a backup inventory entry for every path inside the site's directory that a service is configured to use", async () => {
     const site = await newSite("http://127.0.0.1:1");
-    const declared = siteData(site).flatMap((item) => ("path" in item ? [item.path] : []));
+    const declared = (await siteData(site)).flatMap((item) => ("path" in item ? [item.path] : []));
     // The indexer's directory is declared file by file.
     const undeclared = pathsBelow(site.directory, site).filter((path) => !declared.includes(path));
     expect([...new Set(undeclared)]).to.deep.equal([site.indexer.directory]);
@@ -244,13 +245,13 @@ describe("Site backup and restore", () => {
     };
     const site = loadSiteConfig(path, env);
     const choices = Object.keys(SERVICES).flatMap((name) => siteStoreChoices(site, name));
-    const moved = siteMoves(site).filter((move) => move.path.endsWith(".sqlite"));
+    const moved = (await siteMoves(site)).filter((move) => move.path.endsWith(".sqlite"));
     expect(choices.map((choice) => choice.path)).to.have.members([
       ...moved.map((move) => move.path),
       site.files.directory,
     ]);
     await recordRemoteStores(choices, { warn: () => expect.fail("a store was not recorded") });
-    const messageOf = async (other: SiteConfig) => (await failure(backUp(siteBackupPlan(other)))).message;
+    const messageOf = async (other: SiteConfig) => (await failure(backUp(await siteBackupPlan(other)))).message;
     for (const [name, url] of Object.entries(env)) {
       expect(await messageOf(loadSiteConfig(path, { ...env, [name]: "" }))).to.contain(url.replace(/\w+@/, ""));
     }
@@ -270,10 +271,10 @@ describe("Site backup and restore", () => {
       sequencer: { sender: { keystore: "keys/sequencer.json" } },
       sponsor: { sender: { privateKey: sponsor.privateKey } },
     };
-    const plan = siteBackupPlan(siteOf(settings, folder, { SITE_MACHINE: "127.0.0.1" }));
+    const plan = await siteBackupPlan(siteOf(settings, folder, { SITE_MACHINE: "127.0.0.1" }));
     expect(existsSync(await backUp(plan))).to.equal(true);
     expect(plan.notes).to.have.lengthOf(1);
-    const ofSequencer = siteBackupPlan(siteOf(settings, folder, { SITE_MACHINE: "127.0.0.2" }));
+    const ofSequencer = await siteBackupPlan(siteOf(settings, folder, { SITE_MACHINE: "127.0.0.2" }));
     expect((await failure(backUp(ofSequencer))).message).to.contain("sequencer.sender.keystore");
   });
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { chainFindings } from "../../../services/supervisor/siteFindings";
+import { chainFindings } from "../../../services/supervisor/doctor/siteFindings";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 

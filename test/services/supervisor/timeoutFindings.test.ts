@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { probeFinding, timeoutsFinding } from "../../../services/supervisor/timeoutFindings";
+import { probeFinding, timeoutsFinding } from "../../../services/supervisor/doctor/timeoutFindings";
 
 const origin = "https://play.example";
 const UNREACHABLE = { origin, outage: "unreachable", probeError: "certificate has expired" } as const;

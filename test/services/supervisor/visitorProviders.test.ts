@@ -1,7 +1,10 @@
 import { expect } from "chai";
 import { TOTAL_CALLS_PER_SECOND as FULL } from "../../../runtime/chain/endpoints/visitorRpc";
 import { endpointOf, majorityOf, type GivenEndpoint } from "../../../runtime/config/endpointRules";
-import { SHARED_CALLS_PER_SECOND as SMALL, visitorProviders } from "../../../services/supervisor/visitorProviders";
+import {
+  SHARED_CALLS_PER_SECOND as SMALL,
+  visitorProviders,
+} from "../../../services/supervisor/config/visitorProviders";
 
 type Chain = Parameters<typeof visitorProviders>[0][number];
 

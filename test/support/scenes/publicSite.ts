@@ -19,7 +19,7 @@ import { startIdentity } from "../../../services/identity/startIdentity";
 import { startIndexer } from "../../../services/indexer/startIndexer";
 import { startKeeper } from "../../../services/keeper/startKeeper";
 import { addNostrRelay } from "../../../services/nostr/startNostrRelay";
-import { sequencerOf } from "../../../services/supervisor/services";
+import { sequencerOf } from "../../../services/sequencer/service";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import { startWeb } from "../../../services/web/startWeb";
 import { freePort } from "../../../devnet/nodes/nodes";

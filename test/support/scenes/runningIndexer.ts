@@ -8,7 +8,7 @@ import type { Clock } from "../../../runtime/ports";
 import { ROUTES } from "../../../services/indexer/api/routes/routes";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../../../services/indexer/indexerConfig";
 import { startIndexer } from "../../../services/indexer/startIndexer";
-import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";
+import { siteChainOf, siteChainSchema } from "../../../services/site/siteChain";
 import { expectDeepEqual } from "../expectDeepEqual";
 import { temporaryFolder } from "../temporaryFolder";
 import { until } from "../until";

@@ -8,7 +8,8 @@ import { selfSignedCertificate, startHaproxy } from "../../../devnet/site/haprox
 import { startLocalSite } from "../../../devnet/site/localSite";
 import { createLocalTokens } from "../../../devnet/tokens";
 import { loadTokenSecret } from "../../../runtime/http/tokens";
-import { loadSiteConfig, urlOf } from "../../../services/supervisor/siteConfig";
+import { urlOf } from "../../../services/site/serverUrl";
+import { loadSiteConfig } from "../../../services/supervisor/siteConfig";
 import type { SiteReport } from "../../../services/supervisor/supervise";
 import { publishLargeBoard } from "./largeBoard";
 

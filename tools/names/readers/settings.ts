@@ -4,7 +4,7 @@ import { readLiveParameters } from "../../../deploy/parameters";
 import { EnvironmentReader } from "../../../deploy/parameters/environment";
 import { documentSchema } from "../../../relayer/config/configSchema";
 import { GAME_FILE, sourceSchema } from "../../../sdk/command/gameFile";
-import { siteSchema } from "../../../services/supervisor/siteConfig";
+import { siteSchema } from "../../../services/supervisor/config/siteSchema";
 import { inputOf } from "../../reference/jsonSchema";
 import type { DeclaredName } from "../publicName";
 import { inputNames } from "./schemaNames";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { RPC_BURST_SECONDS, RPC_PERCENT } from "../../../../runtime/chain/endpoints/visitorRpc";
 import type { Closable } from "../../../../runtime/lifecycle";
-import { sharedEndpointWarnings } from "../../../../services/supervisor/visitorProviders";
+import { sharedEndpointWarnings } from "../../../../services/supervisor/config/visitorProviders";
 import { FLOODS, startSite, times } from "../../../support/scenes/publicSite";
 
 describe("Site: RPC limits under load", () => {

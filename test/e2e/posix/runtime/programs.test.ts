@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { findAnvil } from "../../../../devnet/nodes/findAnvil";
 import { requireProgram, type Program } from "../../../../runtime/programs";
-import { programFinding } from "../../../../services/supervisor/proxyFindings";
+import { programFinding } from "../../../../services/supervisor/doctor/proxyFindings";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 /** Returns an environment whose PATH has only a program that prints these texts. */

@@ -15,7 +15,7 @@ import { ACCOUNTS } from "../../../../devnet/network";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
 import { selfSignedCertificate } from "../../../../devnet/site/haproxy";
-import { peerFindings } from "../../../../services/supervisor/peerFindings";
+import { peerFindings } from "../../../../services/supervisor/doctor/peerFindings";
 import { loadSiteConfig } from "../../../../services/supervisor/siteConfig";
 import { ask, type SiteReport } from "../../../../services/supervisor/supervise";
 import { deployHome } from "../../../support/scenes/homeChain";

@@ -17,15 +17,17 @@ import { openEngine } from "../../../../runtime/sql/openEngine";
 import type { SqlEngine, StoreLocation } from "../../../../runtime/sql/sqlEngine";
 import { openSqlite } from "../../../../runtime/sql/sqlite";
 import { BOTS_SCHEMA } from "../../../../services/bots/botTables";
+import { IDENTITY } from "../../../../services/identity/declaration";
 import { IDENTITY_SCHEMA } from "../../../../services/identity/records";
 import { APPS } from "../../../../services/indexer/apps/apps";
 import { IndexerStore } from "../../../../services/indexer/indexerStore";
+import { NOSTR } from "../../../../services/nostr/declaration";
 import { NOSTR_SCHEMA } from "../../../../services/nostr/storage/eventTables";
 import { PUSH_SCHEMA } from "../../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../../services/sponsor/sponsorTables";
 import type { SiteConfig } from "../../../../services/supervisor/siteConfig";
-import { databaseWarnings, machineFindings } from "../../../../services/supervisor/siteFindings";
-import { planSiteMove } from "../../../../services/supervisor/siteMoves";
+import { databaseWarnings, machineFindings } from "../../../../services/supervisor/doctor/siteFindings";
+import { planSiteMove } from "../../../../services/supervisor/storage/siteMoves";
 import { INVITATIONS_SCHEMA } from "../../../../services/web/invitations/invitationStore";
 import { codeOf } from "../../../support/expectError";
 import { configured, logOf } from "../../../support/scenes/movableSite";
@@ -85,7 +87,7 @@ const comparable = (_: string, value: unknown): unknown =>
   typeof value === "bigint" ? `${value}n` : value instanceof Uint8Array ? Buffer.from(value).toJSON() : value;
 const contentOf = (site: SiteConfig) =>
   Promise.all(DATA.map(async ([of, , select]) => JSON.stringify(await query(of(site).store, select), comparable)));
-const move = async (site: SiteConfig) => moveToPostgres(planSiteMove(site), () => undefined);
+const move = async (site: SiteConfig) => moveToPostgres(await planSiteMove(site), () => undefined);
 
 describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => {
   let server: LocalPostgres;
@@ -106,7 +108,7 @@ describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => 
     const onFiles = configured(folder);
     const onPostgres = configured(folder, ...urls);
     cpSync(template.directory, onFiles.directory, { recursive: true });
-    return { folder, onFiles, onPostgres, paths: planSiteMove(onPostgres).map(({ path }) => path) };
+    return { folder, onFiles, onPostgres, paths: (await planSiteMove(onPostgres)).map(({ path }) => path) };
   }
 
   before(async () => {
@@ -180,7 +182,11 @@ describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => 
     const { onPostgres, paths } = await stoppedSite();
     await move(onPostgres);
     const changes = [
-      [onPostgres.identity.store, paths[2]!, "update identity_secrets set secrets = 'newer'"],
+      [
+        onPostgres.identity.store,
+        join(onPostgres.directory, IDENTITY.store.sqlite),
+        "update identity_secrets set secrets = 'newer'",
+      ],
       [onPostgres.sequencer!.store, paths.at(-1)!, "delete from sequencer_loans"],
     ] as const;
     for (const [store, path, statement] of changes) {
@@ -197,7 +203,7 @@ describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => 
     const { onFiles, onPostgres, paths } = await stoppedSite();
     const lock = lockDirectory(logOf(onFiles));
     expect(await codeOf(move(onPostgres).finally(() => lock.release()))).to.equal("LOG_LOCKED");
-    const chat = openSqlite(paths[1]!);
+    const chat = openSqlite(join(onFiles.directory, NOSTR.store.sqlite));
     await sql`select * from nostr_count`.execute(chat.db);
     expect(await codeOf(move(onPostgres).finally(() => chat.close()))).to.equal("MOVE_FAILED");
     expect(paths.map(movedMarker).some(existsSync)).to.equal(false);

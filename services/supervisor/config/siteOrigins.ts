@@ -1,7 +1,7 @@
 import { getDomain } from "tldts";
-import { isLocalChain } from "../../protocol/chains";
-import { configError } from "../../runtime/config/settings";
-import { documentLink } from "../../runtime/hints";
+import { isLocalChain } from "../../../protocol/chains";
+import { configError } from "../../../runtime/config/settings";
+import { documentLink } from "../../../runtime/hints";
 
 /** The public origins of a site, as set in its configuration file. */
 interface SiteOrigins {

@@ -1,12 +1,12 @@
-import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
-import { GAMES } from "../../protocol/api/siteNetwork";
-import { ChainAccess } from "../../relayer/app/chainAccess";
-import { failedFinding, type Finding } from "../../relayer/app/doctor/finding";
-import { addressOf, type KeySource } from "../../runtime/config/keystore";
-import { documentLink } from "../../runtime/hints";
-import { samplesIn } from "../web/gameRoutes";
-import type { SiteConfig, SiteGames } from "./siteConfig";
-import { registryOf, storedFacts } from "./siteFacts";
+import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { GAMES } from "../../../protocol/api/siteNetwork";
+import { ChainAccess } from "../../../relayer/app/chainAccess";
+import { failedFinding, type Finding } from "../../../relayer/app/doctor/finding";
+import { addressOf, type KeySource } from "../../../runtime/config/keystore";
+import { documentLink } from "../../../runtime/hints";
+import { samplesIn } from "../../web/gameRoutes";
+import type { SiteConfig, SiteGames } from "../siteConfig";
+import { registryOf, storedFacts } from "../siteFacts";
 
 const SUBJECT = "games";
 const CHECK = "follow the configuration";

@@ -2,48 +2,51 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
-import { ChainAccess } from "../../relayer/app/chainAccess";
-import { connectionFindings } from "../../relayer/app/doctor/connectionFindings";
-import { codeFinding, releaseFinding } from "../../relayer/app/doctor/contractFindings";
-import { databaseFindings, databaseUrlsOf } from "../../relayer/app/doctor/databaseFindings";
-import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
-import { endpointFindings } from "../../relayer/app/doctor/endpointFindings";
-import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
-import { keyFindings } from "../../relayer/app/doctor/keyFindings";
-import { layer2Findings } from "../../relayer/app/doctor/layer2Findings";
-import { logDatabaseWarnings } from "../../relayer/app/doctor/logDatabaseWarnings";
-import { listedFinding, transactionFinding, typedDataFinding } from "../../relayer/app/doctor/remoteKeyFindings";
-import { fallbackWarnings } from "../../relayer/app/hardForks";
-import { endpointOf } from "../../runtime/config/endpointRules";
-import type { KeyOptions } from "../../runtime/config/keystore";
-import { requireMoved } from "../../runtime/files/movedData";
-import { programCommand, webAppRemedy } from "../../runtime/hints";
-import type { Listening } from "../../runtime/http/listen";
-import { openS3 } from "../files/openBucket";
-import { probeBucket } from "../files/store/probeBucket";
-import { listedChains } from "./describeNetwork";
+import { PAGE_PATHS_FILE } from "../../../protocol/api/siteNetwork";
+import { ChainAccess } from "../../../relayer/app/chainAccess";
+import { connectionFindings } from "../../../relayer/app/doctor/connectionFindings";
+import { codeFinding, releaseFinding } from "../../../relayer/app/doctor/contractFindings";
+import { databaseFindings, databaseUrlsOf } from "../../../relayer/app/doctor/databaseFindings";
+import { diagnose, reserveFinding } from "../../../relayer/app/doctor/doctor";
+import { endpointFindings } from "../../../relayer/app/doctor/endpointFindings";
+import { fail, find, type Finding } from "../../../relayer/app/doctor/finding";
+import { keyFindings } from "../../../relayer/app/doctor/keyFindings";
+import { layer2Findings } from "../../../relayer/app/doctor/layer2Findings";
+import { logDatabaseWarnings } from "../../../relayer/app/doctor/logDatabaseWarnings";
+import { listedFinding, transactionFinding, typedDataFinding } from "../../../relayer/app/doctor/remoteKeyFindings";
+import { fallbackWarnings } from "../../../relayer/app/hardForks";
+import { endpointOf } from "../../../runtime/config/endpointRules";
+import type { KeyOptions } from "../../../runtime/config/keystore";
+import { requireMoved } from "../../../runtime/files/movedData";
+import { programCommand, webAppRemedy } from "../../../runtime/hints";
+import type { Listening } from "../../../runtime/http/listen";
+import { openS3 } from "../../files/openBucket";
+import { probeBucket } from "../../files/store/probeBucket";
+import { urlOf } from "../../site/serverUrl";
+import type { SiteChain } from "../../site/siteChain";
+import { listedChains } from "../describeNetwork";
 import { launchFindings } from "./launchFindings";
 import { limitFindings } from "./limitFindings";
 import { peerFindings } from "./peerFindings";
 import { proxyFindings } from "./proxyFindings";
-import { servicesOf } from "./services";
-import { checkFindings } from "./siteChecks";
-import { urlOf, type SiteChain, type SiteConfig } from "./siteConfig";
-import { siteDemands } from "./siteConnections";
-import { siteMoves } from "./siteMoves";
-import { requireOrigin } from "./siteOrigins";
-import { ask, type SiteReport } from "./supervise";
+import { checkFindings } from "../siteChecks";
+import type { SiteConfig } from "../siteConfig";
+import { siteDemands } from "../storage/siteConnections";
+import { siteMoves } from "../storage/siteMoves";
+import { requireOrigin } from "../config/siteOrigins";
+import { servicesOf } from "../siteServices";
+import { ask, type SiteReport } from "../supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
-import { checkableContracts } from "../../protocol/releases/codeMismatch";
-import { checkData } from "../../runtime/backup/checkData";
-import { machineData } from "./siteData";
-import { checkContracts } from "../../runtime/chain/contractCheck";
+import { checkableContracts } from "../../../protocol/releases/codeMismatch";
+import { checkData } from "../../../runtime/backup/checkData";
+import { machineData } from "../storage/siteData";
+import { checkContracts } from "../../../runtime/chain/contractCheck";
 
 /**
  * Checks the local requirements: free ports, a built web app, and complete wallet settings in the configuration file.
  */
-export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
+export async function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
+  const moves = await siteMoves(site);
   const servers = [{ name: "monitor", ...site.monitor }, ...servicesOf(site)];
   const isOwn = ({ name, port }: (typeof servers)[number]) => servers.find((each) => each.port === port)?.name === name;
   return Promise.all([
@@ -62,13 +65,12 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
         .map(({ name }) => name)
         .join(", "),
     ),
-    ...movedFindings(site),
+    ...movedFindings(moves.map(({ path }) => path)),
   ]);
 }
 
 /** Checks that a site with PostgreSQL has left no data behind in the files that it used before. */
-function movedFindings(site: SiteConfig): readonly Promise<Finding>[] {
-  const paths = siteMoves(site).map(({ path }) => path);
+function movedFindings(paths: readonly string[]): readonly Promise<Finding>[] {
   const check = async (): Promise<string> => {
     requireMoved(paths);
     return "no data is left in files";
@@ -235,7 +237,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await chainFindings(site, keys, signal)),
     ...(await Promise.all(site.chains.map((chain) => codeReleaseFinding(chain, signal)))),
     await storesFinding(site),
-    ...(await connectionFindings(siteDemands(site))),
+    ...(await connectionFindings(await siteDemands(site))),
     ...(await s3Findings(site)),
     ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
@@ -268,7 +270,7 @@ export async function s3Findings({ files: { s3 }, layout }: SiteConfig): Promise
 function storesFinding(site: SiteConfig): Promise<Finding> {
   const remedy = "Run the release that wrote the store, or check `directory` and the database settings.";
   return find("site", "has stores that this release can serve", remedy, async () => {
-    await checkData(machineData(site));
+    await checkData(await machineData(site));
     return "none belongs to another release or deployment";
   });
 }

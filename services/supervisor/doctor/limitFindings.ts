@@ -1,8 +1,9 @@
-import type { Finding } from "../../relayer/app/doctor/finding";
-import { documentLink } from "../../runtime/hints";
-import { loadProxyConfig } from "./loadProxyConfig";
-import { urlOf, type SiteConfig } from "./siteConfig";
-import { ask } from "./supervise";
+import type { Finding } from "../../../relayer/app/doctor/finding";
+import { documentLink } from "../../../runtime/hints";
+import { urlOf } from "../../site/serverUrl";
+import { loadProxyConfig } from "../loadProxyConfig";
+import type { SiteConfig } from "../siteConfig";
+import { ask } from "../supervise";
 
 /** The part of a limit from which it counts as nearly reached. */
 export const NEARLY_REACHED = 0.8;

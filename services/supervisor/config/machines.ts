@@ -1,33 +1,17 @@
 import { networkInterfaces } from "node:os";
-import * as z from "zod";
-import { documentSchema } from "../../relayer/config/configSchema";
-import { configError } from "../../runtime/config/settings";
-import type { Listening } from "../../runtime/http/listen";
-import { isPrivateIp } from "../../runtime/http/publicIp";
-import { cleanVariable } from "../../protocol/input/variable";
+import { configError } from "../../../runtime/config/settings";
+import type { Listening } from "../../../runtime/http/listen";
+import { isPrivateIp } from "../../../runtime/http/publicIp";
+import { cleanVariable } from "../../../protocol/input/variable";
+import { LIVE } from "../../live/declaration";
+import { SEQUENCER } from "../../sequencer/declaration";
+import { ROLES, type Layout, type Machine, type Role } from "../../site/layout";
+import { LOOPBACK } from "../../site/sharedSettings";
 
-const LOOPBACK = "127.0.0.1";
-const ROLES = ["proxy", "web", "sequencer"] as const;
-/** The default ports of these servers, relative to `web.port`. */
-const OFFSETS = { sequencer: 2, leader: 12, report: 13, live: 14 } as const;
+/** The default ports of the servers that only a site with several machines has, relative to `web.port`. */
+const OFFSETS = { leader: 12, report: 13 } as const;
 /** The number of indexers that follow the chains. The others only serve requests from the shared database. */
 const FOLLOWERS = 2;
-
-/** Schema of `machines`, documented in `../config.example.yaml`. */
-export const machinesSchema = z
-  .array(
-    z.strictObject({
-      address: z.union([z.ipv4(), z.ipv6()], "expected the machine's IP address in your private network"),
-      roles: z.array(z.enum(ROLES, `expected one of ${ROLES.join(", ")}`)).min(1, "must list at least one role"),
-      keeper: z.strictObject({ sender: documentSchema.shape.sender.unwrap() }).optional(),
-    }),
-  )
-  .max(32)
-  .default([]);
-
-/** One of the machines that run a site together. */
-export type Machine = z.output<typeof machinesSchema>[number];
-type Role = (typeof ROLES)[number];
 
 /** The settings of `site.yaml` that decide what runs where. */
 interface SharedSettings {
@@ -41,39 +25,9 @@ interface SharedSettings {
     | { readonly host: string; readonly port?: number | undefined; readonly url?: string | undefined };
 }
 
-/** Where a site's servers run, as seen from this machine. */
-export interface Layout {
-  /** Empty if the site has only one machine. */
-  readonly machines: readonly Machine[];
-  /** This machine's entry in `machines`. */
-  readonly machine: Machine | undefined;
-  readonly roles: readonly Role[];
-  /** The address of the servers that only this machine's processes use. */
-  readonly localHost: string;
-  /** The web servers of all machines, in the order in which they take over the lobby and the Nostr relay. */
-  readonly webServers: readonly Listening[];
-  /** The referees of real-time matches, one beside each web server and in the same order. */
-  readonly referees: readonly Listening[];
-  /** The site's own sequencers on all machines. */
-  readonly sequencers: readonly Listening[];
-  /** This machine's sequencer, if it runs one. */
-  readonly sequencer: Listening | undefined;
-  /** Where this machine's reverse proxy passes connections to the leading sequencer, if its services need that. */
-  readonly leader: Listening | undefined;
-  /** The port at which each machine reports its settings to `doctor`. */
-  readonly reportPort: number;
-  /** True if this machine's indexer follows the chains. */
-  readonly follows: boolean;
-  /** True if this machine pays the sequencer bond and registers the games on the site's first start. */
-  readonly launches: boolean;
-}
-
 /** Returns the machines that have a role, in the order of the configuration file. */
 export const withRole = (machines: readonly Machine[], role: Role): readonly Machine[] =>
   machines.filter(({ roles }) => roles.includes(role));
-
-/** Returns the address that a server listens on, given its `host` setting. */
-export const hostOn = ({ localHost }: Layout, host = LOOPBACK): string => (host === LOOPBACK ? localHost : host);
 
 /**
  * Works out what this machine runs, and where the other machines' servers are. This machine is the one whose address
@@ -83,9 +37,9 @@ export const hostOn = ({ localHost }: Layout, host = LOOPBACK): string => (host 
 export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessEnv): Layout {
   const { machines, web } = file;
   const own = typeof file.sequencer === "string" ? undefined : file.sequencer;
-  const port = own?.port ?? web.port + OFFSETS.sequencer;
+  const port = own?.port ?? web.port + SEQUENCER.portOffset;
   const reportPort = web.port + OFFSETS.report;
-  const livePort = file.live.port ?? web.port + OFFSETS.live;
+  const livePort = file.live.port ?? web.port + LIVE.portOffset;
   if (machines.length === 0) {
     const sequencer = own && { host: own.host, port };
     return {

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
-import { TIMEOUT_STATUS_PATH, type TimeoutStatus } from "../../relayer/layer2/probe/outageMonitor";
-import { OUTAGES } from "../../relayer/layer2/sequencer/intake/outages";
-import { documentLink } from "../../runtime/hints";
-import type { Listening } from "../../runtime/http/listen";
-import { urlOf } from "./siteConfig";
-import { ask } from "./supervise";
+import { fail, find, type Finding } from "../../../relayer/app/doctor/finding";
+import { TIMEOUT_STATUS_PATH, type TimeoutStatus } from "../../../relayer/layer2/probe/outageMonitor";
+import { OUTAGES } from "../../../relayer/layer2/sequencer/intake/outages";
+import { documentLink } from "../../../runtime/hints";
+import type { Listening } from "../../../runtime/http/listen";
+import { urlOf } from "../../site/serverUrl";
+import { ask } from "../supervise";
 
 const seeRunbook = (): string => `see ${documentLink("docs/guides/operate/runbook.md#timeoutssuspended")}`;
 /** How often the status is read during an outage. A sequencer that has just started needs three probes. */

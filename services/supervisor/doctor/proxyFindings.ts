@@ -1,11 +1,12 @@
-import { failedFinding, type Finding } from "../../relayer/app/doctor/finding";
-import { RelayerError } from "../../runtime/errors";
-import { documentLink } from "../../runtime/hints";
-import { requireProgram, type Program } from "../../runtime/programs";
-import type { ProxyConfig } from "../proxy/proxyConfig";
-import { loadProxyConfig } from "./loadProxyConfig";
-import { urlOf, type SiteConfig } from "./siteConfig";
-import { ask } from "./supervise";
+import { failedFinding, type Finding } from "../../../relayer/app/doctor/finding";
+import { RelayerError } from "../../../runtime/errors";
+import { documentLink } from "../../../runtime/hints";
+import { requireProgram, type Program } from "../../../runtime/programs";
+import type { ProxyConfig } from "../../proxy/proxyConfig";
+import { urlOf } from "../../site/serverUrl";
+import { loadProxyConfig } from "../loadProxyConfig";
+import type { SiteConfig } from "../siteConfig";
+import { ask } from "../supervise";
 
 /** The remaining lifetime below which a certificate fails its check. The alert `CertificateExpiring` uses the same. */
 const MIN_LIFETIME_MS = 10 * 86_400_000;

@@ -1,8 +1,9 @@
-import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
-import { documentLink, programCommand } from "../../runtime/hints";
-import { MACHINE_REPORT_PATH, machineReport, type MachineReport } from "./machineReport";
-import { urlOf, type SiteConfig } from "./siteConfig";
-import { ask } from "./supervise";
+import { fail, find, type Finding } from "../../../relayer/app/doctor/finding";
+import { documentLink, programCommand } from "../../../runtime/hints";
+import { urlOf } from "../../site/serverUrl";
+import { MACHINE_REPORT_PATH, machineReport, type MachineReport } from "../machineReport";
+import type { SiteConfig } from "../siteConfig";
+import { ask } from "../supervise";
 
 const guide = (): string => documentLink("docs/guides/operate/several-machines.md");
 
