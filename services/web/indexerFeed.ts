@@ -1,12 +1,15 @@
+import * as z from "zod";
 import { RESULT_TOPIC } from "../../protocol/api/siteNetwork";
 import { httpRequest } from "../../runtime/http/httpRequest";
 
-/** Matches an address or a hash that is a complete JSON string value in an event. */
-const NAMES = /"(0x[0-9a-f]{40}(?:[0-9a-f]{24})?)"/g;
-/** Matches the event that has paid out a table, with the table's name and final state. */
-const FINISHED = /"finished":\{"table":"([0-9a-z-]+)","state":"(0x[0-9a-f]*)"\}/g;
+/** The field of a server-sent event that holds its JSON. The indexer writes each event on one line. */
+const DATA_FIELD = "data:";
+/** The arguments of an event that has paid out a table have the table's name and final state. */
+const payout = z.object({ table: z.string(), state: z.string() });
 /** Time without data after which the stream is considered dead. The indexer writes at least every five seconds. */
 const IDLE_TIMEOUT_MS = 30_000;
+
+const isEvent = (line: string): boolean => line.startsWith(DATA_FIELD);
 
 /**
  * Follows the indexer's event stream, and reports the subscribed topics that appear in its events: addresses, hashes and
@@ -46,17 +49,35 @@ export class IndexerFeed {
     if (status !== 200) return void body.destroy();
     // Events may have been missed while disconnected, so mark all topics as changed.
     if (this.wasLost) for (const topic of this.wanted.keys()) this.tell(topic);
+    const decoder = new TextDecoder();
     let unfinished = "";
     for await (const chunk of body as AsyncIterable<Buffer>) {
       idleTimer.refresh();
+      const lines = (unfinished + decoder.decode(chunk, { stream: true })).split("\n");
+      const hasNewEvent = lines.slice(isEvent(unfinished) ? 1 : 0).some(isEvent);
       // The indexer caches its overviews for a second, so a second report makes clients fetch them again after that.
-      if (chunk.includes("data:")) for (let report = 0; report < 2; report++) this.tell("indexer");
-      const text = unfinished + chunk.toString("latin1");
-      const lines = text.slice(0, text.lastIndexOf("\n") + 1);
-      unfinished = text.slice(lines.length);
-      for (const [, name = ""] of lines.matchAll(NAMES)) if (this.wanted.has(name)) this.tell(name);
-      for (const [, table, state] of lines.matchAll(FINISHED)) {
-        if (this.wanted.has(RESULT_TOPIC + table)) this.tell(RESULT_TOPIC + table, state);
+      if (hasNewEvent) for (let report = 0; report < 2; report++) this.tell("indexer");
+      unfinished = lines.pop() ?? "";
+      for (const line of lines.filter(isEvent)) this.take(JSON.parse(line.slice(DATA_FIELD.length)));
+    }
+  }
+
+  private take(event: { readonly args?: { readonly finished?: unknown } }): void {
+    this.tellNames(event);
+    const finished = event.args?.finished;
+    if (finished === undefined) return;
+    const result = payout.safeParse(finished).data;
+    if (result && this.wanted.has(RESULT_TOPIC + result.table)) this.tell(RESULT_TOPIC + result.table, result.state);
+  }
+
+  /** Reports the wanted addresses and hashes that are a key or a value anywhere in a part of an event. */
+  private tellNames(part: unknown): void {
+    if (typeof part === "string") {
+      if (part.startsWith("0x") && this.wanted.has(part)) this.tell(part);
+    } else if (typeof part === "object" && part !== null) {
+      for (const [key, value] of Object.entries(part)) {
+        this.tellNames(key);
+        this.tellNames(value);
       }
     }
   }
