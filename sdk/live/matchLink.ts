@@ -2,8 +2,7 @@ import { ATTEMPT_PARAMETER, LIVE_PATH, MATCH_PARAMETER, PAGE_PARAMETER } from ".
 import { decodeRefereeMessage, type RefereeMessage } from "../../protocol/game/liveMessages";
 import { bytesToHex } from "../../protocol/hex";
 import { ServerError, ask, socketAt, type Server } from "../site/server";
-import { OPEN } from "../transport/liveness";
-import type { SocketLike } from "../transport/webSocketTransport";
+import { ReconnectingSocket, type SocketLike } from "../transport/reconnectingSocket";
 import type { RefereeConnection } from "./matchPlayer";
 
 /** The time without a message after which a connection is considered dead. The referee sends one every second. */
@@ -11,9 +10,8 @@ const IDLE_TIMEOUT_MS = 3_000;
 /** The time allowed for a handshake. It grows by this much with each failure, so that a slow link can connect. */
 const HANDSHAKE_MS = 3_000;
 const MAX_HANDSHAKE_MS = 30_000;
-/** The pause before the second attempt to reconnect. It doubles with each attempt. The first attempt is immediate. */
-const FIRST_RETRY_MS = 200;
-const MAX_RETRY_MS = 1_000;
+/** The pauses from the second attempt to reconnect on. The first attempt is immediate. */
+const BACKOFF = { firstMs: 200, maxMs: 1_000 };
 
 /**
  * The state of a `MatchLink`:
@@ -24,9 +22,6 @@ const MAX_RETRY_MS = 1_000;
  * - `closed`: the match has a result, or `close` was called.
  */
 export type LinkStatus = "connecting" | "connected" | "replaced" | "lost" | "closed";
-
-/** A WebSocket that also carries binary messages, as those of browsers and of the `ws` package do. */
-type BinarySocket = Omit<SocketLike, "send"> & { binaryType: string; send(message: Uint8Array): void };
 
 /**
  * One seat's connection to a site's referee. It reconnects until the match has a result, and the referee then sends the
@@ -46,9 +41,16 @@ export class MatchLink implements RefereeConnection {
   private listener: ((message: RefereeMessage) => void) | undefined;
   /** The messages since the last snapshot, which a new listener needs. A match has at most `MAX_TICKS` frames. */
   private sinceSnapshot: RefereeMessage[] = [];
-  private socket: BinarySocket | undefined;
-  private timer: ReturnType<typeof setTimeout> | undefined;
-  private failures = 0;
+  private readonly socket = new ReconnectingSocket({
+    backoff: BACKOFF,
+    retriesAtOnce: true,
+    handshakeMs: () => Math.min(HANDSHAKE_MS * (this.failedHandshakes + 1), MAX_HANDSHAKE_MS),
+    connect: () => this.nextSocket(),
+    onMessage: (data) => this.receive(new Uint8Array(data as ArrayBuffer)),
+    onDrop: () => this.dropped(),
+  });
+  /** True if a connection has failed since the referee's last message. */
+  private hasFailed = false;
   /** The failures in a row that came before the first message. Losing a working connection is not one of them. */
   private failedHandshakes = 0;
   private attempts = 0;
@@ -69,27 +71,13 @@ export class MatchLink implements RefereeConnection {
 
   /** Opens a new connection, which replaces any other connection of this seat. */
   connect(): void {
-    this.disconnect();
-    this.attempts += 1;
-    const path = `${this.path}&${PAGE_PARAMETER}=${this.page}&${ATTEMPT_PARAMETER}=${this.attempts}`;
-    const socket = socketAt(this.server, path) as unknown as BinarySocket;
-    socket.binaryType = "arraybuffer";
-    this.socket = socket;
-    this.expectMessage(Math.min(HANDSHAKE_MS * (this.failedHandshakes + 1), MAX_HANDSHAKE_MS));
-    socket.addEventListener("message", ({ data }) => {
-      if (socket === this.socket) this.receive(new Uint8Array(data as ArrayBuffer));
-    });
-    for (const type of ["close", "error"] as const) {
-      socket.addEventListener(type, () => {
-        if (socket === this.socket) this.retry();
-      });
-    }
+    this.socket.open();
     this.report("connecting");
   }
 
   send(message: Uint8Array): void {
     // A new connection may take inputs only after its snapshot, because the stamps start again with it.
-    if (this.status === "connected" && this.socket?.readyState === OPEN) this.socket.send(message);
+    if (this.status === "connected") this.socket.send(message);
   }
 
   listen(listener: (message: RefereeMessage) => void): void {
@@ -102,13 +90,20 @@ export class MatchLink implements RefereeConnection {
     this.stop("closed");
   }
 
+  private nextSocket(): SocketLike {
+    this.attempts += 1;
+    const path = `${this.path}&${PAGE_PARAMETER}=${this.page}&${ATTEMPT_PARAMETER}=${this.attempts}`;
+    return Object.assign(socketAt(this.server, path), { binaryType: "arraybuffer" });
+  }
+
   private receive(bytes: Uint8Array): void {
     const message = decodeRefereeMessage(bytes);
-    if (message === undefined) return this.retry();
+    if (message === undefined) return this.socket.drop();
     if (message.type === "replaced") return this.stop("replaced");
-    this.failures = 0;
+    this.hasFailed = false;
     this.failedHandshakes = 0;
-    this.expectMessage(IDLE_TIMEOUT_MS);
+    this.socket.confirm();
+    this.socket.setDeadline(IDLE_TIMEOUT_MS);
     if (message.type === "snapshot" || message.type === "waiting") this.sinceSnapshot = [];
     this.sinceSnapshot.push(message);
     if (message.type === "verdict" || message.type === "cancelled") this.close();
@@ -116,19 +111,11 @@ export class MatchLink implements RefereeConnection {
     this.listener?.(message);
   }
 
-  private expectMessage(timeoutMs: number): void {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.retry(), timeoutMs);
-  }
-
-  private retry(): void {
-    const pauseMs = this.failures === 0 ? 0 : Math.min(FIRST_RETRY_MS * 2 ** (this.failures - 1), MAX_RETRY_MS);
+  private dropped(): void {
     // A browser does not reveal why an upgrade failed, so a plain request finds out whether the match still exists.
-    if (this.failures > 0) void this.checkMatch();
-    this.failures += 1;
+    if (this.hasFailed) void this.checkMatch();
+    this.hasFailed = true;
     if (this.status === "connecting") this.failedHandshakes += 1;
-    this.disconnect();
-    this.timer = setTimeout(() => this.connect(), pauseMs);
     this.report("connecting");
   }
 
@@ -139,15 +126,8 @@ export class MatchLink implements RefereeConnection {
   }
 
   private stop(status: LinkStatus): void {
-    this.disconnect();
+    this.socket.close();
     this.report(status);
-  }
-
-  private disconnect(): void {
-    const { socket } = this;
-    clearTimeout(this.timer);
-    this.socket = undefined;
-    socket?.close();
   }
 
   private report(status: LinkStatus): void {

@@ -5,11 +5,10 @@ import { KINDS, NOSTR_PATH, eventSchema, nearSchema, parseJson, tagOf } from "..
 import type { NostrEvent } from "../../protocol/nostr/nostr";
 import { ensureToken } from "../site/clientToken";
 import { socketAt, type Server } from "../site/server";
-import type { SocketLike } from "../transport/webSocketTransport";
+import { ReconnectingSocket, type SocketLike } from "../transport/reconnectingSocket";
 import { allowance } from "./allowance";
 
-const FIRST_RETRY_MS = 500;
-const LAST_RETRY_MS = 30_000;
+const BACKOFF = { firstMs: 500, maxMs: 30_000 };
 /** How long to wait for a response from a Nostr relay, in milliseconds. */
 export const RESPONSE_TIMEOUT_MS = 10_000;
 /** The maximum size of a frame from a Nostr relay. The largest legitimate frame contains a stored event of 16 KiB. */
@@ -60,17 +59,12 @@ export class RelayLink {
   readonly key: string;
   isConnected = false;
   private readonly url: string;
-  private readonly server: Server;
-  /** Counts the calls of `close`, so that a link that is closed while it waits for a token stays closed. */
-  private closings = 0;
   private readonly conversations = new Map<string, Uint8Array>();
   private readonly deliveries = new Map<string, (delivery: Delivery) => void>();
   private readonly mayOpen = allowance(MAX_EVENTS);
-  private socket: SocketLike | undefined;
+  private readonly socket: ReconnectingSocket;
   /** The ID of the event that was sent in response to this connection's authentication challenge. */
   private proof: string | undefined;
-  private retryMs = FIRST_RETRY_MS;
-  private timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param origin The origin of the site that hosts the Nostr relay, such as `https://play.example`. */
   constructor(
@@ -80,14 +74,28 @@ export class RelayLink {
   ) {
     this.key = getPublicKey(secret);
     this.url = new URL(NOSTR_PATH, origin).href.replace("http", "ws");
-    const { server, connect } = handlers;
-    this.server = { fetcher: fetch, ...server, ...(connect && { connect }), origin: new URL(origin).origin };
-    this.open();
+    const { connect } = handlers;
+    const server = { fetcher: fetch, ...handlers.server, ...(connect && { connect }), origin: new URL(origin).origin };
+    this.socket = new ReconnectingSocket({
+      backoff: BACKOFF,
+      handshakeMs: () => RESPONSE_TIMEOUT_MS,
+      prepare: () => ensureToken(server),
+      connect: () => socketAt(server, NOSTR_PATH),
+      onMessage: (data) => {
+        if (typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES) this.receive(data);
+      },
+      onDrop: () => {
+        const wasConnected = this.isConnected;
+        this.forgetConnection();
+        if (wasConnected) handlers.onState(false);
+      },
+    });
+    this.socket.open();
   }
 
   /** Sends a frame, unless the connection is down. */
   send(...frame: readonly unknown[]): void {
-    if (this.isConnected) this.socket?.send(JSON.stringify(frame));
+    if (this.isConnected) this.socket.send(JSON.stringify(frame));
   }
 
   /**
@@ -118,41 +126,19 @@ export class RelayLink {
   }
 
   close(): void {
-    const { socket } = this;
-    this.closings++;
-    this.socket = undefined;
-    this.isConnected = false;
-    clearTimeout(this.timer);
-    socket?.close();
-    for (const settle of this.deliveries.values()) settle("lost");
+    this.socket.close();
+    this.forgetConnection();
   }
 
-  private open(): void {
-    const { closings } = this;
-    void ensureToken(this.server).then(() => closings === this.closings && this.connect());
-  }
-
-  private connect(): void {
-    const socket = socketAt(this.server, NOSTR_PATH);
-    this.socket = socket;
-    this.proof = undefined;
-    this.timer = setTimeout(() => this.retry(), RESPONSE_TIMEOUT_MS);
-    socket.addEventListener("error", () => undefined);
-    socket.addEventListener("close", () => this.socket === socket && this.retry());
-    socket.addEventListener("message", ({ data }) => {
-      if (this.socket === socket && typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES) {
-        this.receive(data);
-      }
-    });
-  }
-
-  /** Closes the current connection, and reconnects after a delay with exponential backoff. */
+  /** Gives up the current connection, and reconnects after a pause. */
   retry(): void {
-    const wasConnected = this.isConnected;
-    this.close();
-    this.timer = setTimeout(() => this.open(), this.retryMs * (0.5 + Math.random() / 2));
-    this.retryMs = Math.min(2 * this.retryMs, LAST_RETRY_MS);
-    if (wasConnected) this.handlers.onState(false);
+    this.socket.drop();
+  }
+
+  private forgetConnection(): void {
+    this.isConnected = false;
+    this.proof = undefined;
+    for (const settle of this.deliveries.values()) settle("lost");
   }
 
   private receive(text: string): void {
@@ -161,18 +147,15 @@ export class RelayLink {
     if (frame?.[0] === "AUTH" && this.proof === undefined) {
       const proof = this.sign(KINDS.auth, Object.entries({ relay: this.url, challenge: frame[1] }), "");
       this.proof = proof.id;
-      this.socket?.send(JSON.stringify(["AUTH", proof]));
+      this.socket.send(JSON.stringify(["AUTH", proof]));
     } else if (frame?.[0] === "OK") {
       const [, id, isTaken, reason] = frame;
-      if (id === this.proof && isTaken) this.socket?.send(JSON.stringify(["REQ", "own", { "#p": [this.key] }]));
+      if (id === this.proof && isTaken) this.socket.send(JSON.stringify(["REQ", "own", { "#p": [this.key] }]));
       this.deliveries.get(id)?.(isTaken ? "taken" : reason.startsWith("rate-limited:") ? "limited" : "lost");
     } else if (frame?.[0] === "EOSE" && !this.isConnected) {
-      clearTimeout(this.timer);
       this.isConnected = true;
-      // Reset the backoff only after the connection has stayed up for a while.
-      this.timer = setTimeout(() => {
-        this.retryMs = FIRST_RETRY_MS;
-      }, RESPONSE_TIMEOUT_MS);
+      this.socket.setDeadline();
+      this.socket.confirm(RESPONSE_TIMEOUT_MS);
       this.handlers.onState(true);
     } else if (frame?.[0] === "NEAR") this.handlers.onNear?.(frame);
     else if (frame?.[0] === "EVENT") this.take(frame[2]);

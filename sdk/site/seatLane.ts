@@ -39,17 +39,16 @@ interface Issued {
 export class SeatLane {
   private readonly api: SequencerApi;
   private issued: Issued | undefined;
-  private socket: SeatSocket | undefined;
-  private sockets = 0;
+  private readonly socket: SeatSocket;
   private timer: ReturnType<typeof setInterval> | undefined;
-  /** The times before which no token is requested and no socket is opened, in Unix milliseconds. */
+  /** The time before which no token is requested, in Unix milliseconds. */
   private askAt = 0;
-  private connectAt = 0;
   /** The difference between the sequencer's clock and this device's, in seconds. */
   private skew = 0;
 
   constructor(private readonly options: SeatLaneOptions) {
     this.api = new SequencerApi(options.server.origin, (url, init) => this.overHttp(url, init));
+    this.socket = new SeatSocket(options.server, () => this.query(), options.session, options);
   }
 
   /** True while there is a token or a working socket. Otherwise, `read` and `submit` must not be used. */
@@ -59,13 +58,12 @@ export class SeatLane {
 
   /** True while the sequencer pushes the table's changes. */
   get isLive(): boolean {
-    return this.socket?.isLive === true;
+    return this.socket.isLive;
   }
 
   /** True while the lane is live, or its first socket is still connecting. The table then needs no other source. */
   get reportsMoves(): boolean {
-    const { socket } = this;
-    return this.isLive || (this.sockets === 1 && socket !== undefined && !socket.isClosed && !socket.isSilent);
+    return this.socket.reportsMoves;
   }
 
   /**
@@ -84,32 +82,24 @@ export class SeatLane {
   stop(hasEnded: boolean): void {
     clearInterval(this.timer);
     this.timer = undefined;
-    this.socket?.close();
+    this.socket.close();
     if (hasEnded) this.options.store.remove(this.name).catch(() => undefined);
   }
 
   /** Requests a token and opens the socket if either is due. It runs every second, and can be called sooner. */
   maintain(): void {
     if (this.timer === undefined) return;
-    const { server, session, isSeated } = this.options;
-    const now = Date.now();
-    if (now >= this.askAt && isSeated()) void this.obtain();
-    const query = this.query();
-    if (this.socket?.isClosed === false) this.socket.check();
-    else if (query !== undefined && now >= this.connectAt) {
-      this.connectAt = now + RETRY_MS / 2;
-      this.sockets += 1;
-      this.socket = SeatSocket.open(server, query, session, this.options);
-    }
+    if (Date.now() >= this.askAt && this.options.isSeated()) void this.obtain();
+    this.socket.check();
   }
 
   read(): Promise<TableReport> {
-    return this.send(this.socket?.read(), () => fetchReport(this.api, this.options.session));
+    return this.send(this.socket.read(), () => fetchReport(this.api, this.options.session));
   }
 
   /** Submits the player's move, or the table's settlement. */
   submit(signed: Uint8Array): Promise<Submitted | undefined> {
-    return this.send(this.socket?.submit(signed), async () => (await this.api.submit([signed]))[0]);
+    return this.send(this.socket.submit(signed), async () => (await this.api.submit([signed]))[0]);
   }
 
   private get name(): string {
@@ -148,9 +138,8 @@ export class SeatLane {
    * Waits for the response to a request on the socket. The request is repeated over HTTP only if the socket cannot
    * carry it or is silent, and not if the sequencer is merely slow.
    */
-  private async send<Value>(overSocket: Promise<Value | undefined> | undefined, overHttp: () => Promise<Value>) {
+  private async send<Value>(overSocket: Promise<Value | undefined>, overHttp: () => Promise<Value>) {
     const { socket } = this;
-    if (socket === undefined || overSocket === undefined) return overHttp();
     let timer: ReturnType<typeof setInterval> | undefined;
     const silence = new Promise<undefined>((resolve) => {
       if (socket.isSilent) resolve(undefined);
@@ -176,7 +165,7 @@ export class SeatLane {
       // The key has lost its seat. Ask for a new token once the table shows that it has a seat again.
       this.issued = undefined;
       if (this.askAt !== Infinity) this.askAt = 0;
-      this.socket?.close();
+      this.socket.close();
     }
     await response.text();
     return fetcherOf(server)(url, init);

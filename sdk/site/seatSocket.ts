@@ -1,8 +1,7 @@
 import { hexlify } from "ethers";
 import { parseSubmitted, type L2Session, type Submitted } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
-import { OPEN } from "../transport/liveness";
-import type { SocketLike } from "../transport/webSocketTransport";
+import { ReconnectingSocket, type SocketLike } from "../transport/reconnectingSocket";
 import { socketAt, type Server } from "./server";
 import { afterMove, parseReport, type TableReport } from "./tableReport";
 
@@ -16,6 +15,7 @@ const IDLE_MS = { playing: 5_000, ended: 30_000 } as const;
 const SILENCE_MS = { min: 5_000, max: 15_000 } as const;
 /** After waiting this long, the socket is replaced. It is not given up sooner, because a new one may be blocked. */
 const DEAD_MS = 25_000;
+const BACKOFF = { firstMs: 250, maxMs: 1_000 };
 
 /** A message from the sequencer. None of its fields can be trusted to have any format. */
 type Message = Partial<Record<"id" | "event" | "events" | "session" | "finished" | "move" | "results", unknown>>;
@@ -23,49 +23,47 @@ type Message = Partial<Record<"id" | "event" | "events" | "session" | "finished"
 export interface SeatListener {
   /** Called with the table after each change, in the sequencer's order. */
   onReport(report: TableReport): void;
-  /** Called when the socket has become silent, has recovered from that, or has closed. */
+  /** Called when the socket has become silent, has recovered from that, or has lost its connection. */
   onStatus(): void;
 }
 
-/** One WebSocket connection in the seat lane, which is subscribed to the seat's table. */
+/** The WebSocket of the seat lane, which is subscribed to the seat's table. */
 export class SeatSocket {
-  isClosed = false;
   isSilent = false;
+  private readonly socket = new ReconnectingSocket({
+    backoff: BACKOFF,
+    connect: () => this.nextSocket(),
+    onOpen: () => void this.subscribe(),
+    onMessage: (data) => this.receive(String(data)),
+    onDrop: () => this.forgetConnection(),
+  });
   private isSubscribed = false;
+  private isFirst = true;
   /** The session as of the last message, to which the next pushed move applies. */
   private session: L2Session | undefined;
   private readonly asked = new Map<unknown, { readonly at: number; readonly resolve: (response?: Message) => void }>();
   private count = 0;
   private heardAt = 0;
   /** Since when the socket has been waiting to open, or for a response, without receiving anything. */
-  private waitingSince: number | undefined = Date.now();
+  private waitingSince: number | undefined;
   private silenceMs: number = SILENCE_MS.min;
 
-  private constructor(
-    private readonly socket: SocketLike,
+  /** @param query Returns the query string that carries the seat token, or `undefined` while there is no token. */
+  constructor(
+    private readonly server: Server,
+    private readonly query: () => string | undefined,
     private readonly table: SessionId,
     private readonly listener: SeatListener,
-  ) {
-    for (const type of ["close", "error"] as const) socket.addEventListener(type, () => this.close());
-    socket.addEventListener("open", () => void this.subscribe());
-    socket.addEventListener("message", ({ data }) => this.receive(String(data)));
-  }
-
-  /**
-   * Opens a socket, or returns `undefined` if the platform has no WebSocket class.
-   * @param query The query string that carries the seat token.
-   */
-  static open(server: Server, query: string, table: SessionId, listener: SeatListener): SeatSocket | undefined {
-    try {
-      return new SeatSocket(socketAt(server, `/rollup/ws${query}`), table, listener);
-    } catch {
-      return undefined;
-    }
-  }
+  ) {}
 
   /** True while the subscription is confirmed and the sequencer responds. */
   get isLive(): boolean {
-    return this.isSubscribed && !this.isSilent && !this.isClosed;
+    return this.isSubscribed && !this.isSilent;
+  }
+
+  /** True while the socket is live, or its first connection is still being made. */
+  get reportsMoves(): boolean {
+    return this.isLive || (this.isFirst && this.socket.isRunning && !this.isSilent);
   }
 
   /** Reads the table by repeating the subscription. Resolves to `undefined` if the socket cannot do that. */
@@ -80,31 +78,56 @@ export class SeatSocket {
     return parseSubmitted(response?.results, signed);
   }
 
-  /** Tests an idle connection, and closes a dead one. Call it every second. */
+  /** Connects once there is a token, tests an idle connection, and replaces a dead one. Call it every second. */
   check(): void {
+    if (!this.socket.isRunning && this.query() !== undefined) return this.socket.open();
     const now = Date.now();
     const waitedMs = now - (this.waitingSince ?? now);
-    if (Math.max(waitedMs, this.unansweredMs()) >= DEAD_MS) return this.close();
+    if (Math.max(waitedMs, this.unansweredMs()) >= DEAD_MS) return this.socket.drop();
     if (waitedMs >= this.silenceMs || this.unansweredMs() >= SILENCE_MS.max) this.setSilent(true);
     const idleMs = this.session === undefined ? IDLE_MS.ended : IDLE_MS.playing;
     if (this.waitingSince === undefined && now >= this.heardAt + idleMs) void this.ask({ ping: true });
   }
 
   close(): void {
-    if (this.isClosed) return;
-    this.isClosed = true;
     this.socket.close();
+    this.forgetConnection();
+  }
+
+  /** Returns `undefined` if there is no token, or if the platform has no WebSocket class. */
+  private nextSocket(): SocketLike | undefined {
+    const query = this.query();
+    if (query === undefined) return undefined;
+    try {
+      const socket = socketAt(this.server, `/rollup/ws${query}`);
+      this.waitingSince = Date.now();
+      return socket;
+    } catch {
+      this.isFirst = false;
+      return undefined;
+    }
+  }
+
+  private forgetConnection(): void {
+    this.isFirst = false;
+    this.isSubscribed = false;
+    this.isSilent = false;
+    this.session = undefined;
+    this.waitingSince = undefined;
+    this.silenceMs = SILENCE_MS.min;
     for (const { resolve } of this.asked.values()) resolve();
+    this.asked.clear();
     this.listener.onStatus();
   }
 
   private async subscribe(): Promise<void> {
-    if ((await this.read()) === undefined) this.close();
+    if ((await this.read()) === undefined) this.socket.drop();
+    else this.socket.confirm(BACKOFF.maxMs);
   }
 
   /** Sends a request. Resolves to its response, or to `undefined` if the socket is not open or closes first. */
   private async ask(request: object): Promise<Message | undefined> {
-    if (this.isClosed || this.socket.readyState !== OPEN) return undefined;
+    if (!this.socket.isOpen) return undefined;
     const id = this.count++;
     if (this.asked.size === 0) this.waitingSince = Date.now();
     return new Promise((resolve) => {

@@ -1,5 +1,5 @@
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import type { SocketLike } from "../transport/webSocketTransport";
+import type { SocketLike } from "../transport/reconnectingSocket";
 import { request } from "../transport/fetch";
 import { fetcherOf, pathWithToken, type SiteClient } from "./clientToken";
 

@@ -2,17 +2,12 @@ import type { GameResult } from "../../protocol/api/indexerApi";
 import { RESULT_TOPIC, type ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { wordToHex } from "../../protocol/hex";
 import { tableName } from "../../protocol/layer2/tableName";
-import { backoffMs } from "../backoff";
 import type { SessionId } from "../layer2/terms";
-import { sleep } from "../sleep";
 import { PostedApi } from "./postedApi";
 import { ask, chainSeconds, type Server } from "./server";
 import { subscribe } from "./siteSocket";
 import { askToForce } from "./sponsor";
 import type { Forcing, Table } from "./table";
-
-const RETRY_MS = 1_000;
-const MAX_PAUSE_MS = 8_000;
 
 /**
  * Returns the `forcing` option for a `Table` that is played through a site.
@@ -49,25 +44,10 @@ type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold" | "needs" | 
  * @param session The session that `table` follows.
  */
 export async function watch(server: Server, table: Watched, session: SessionId, signal: AbortSignal): Promise<void> {
-  const ended = new AbortController();
-  const listening = async (): Promise<void> => {
-    let failures = 0;
-    for (let hasMissed = false; ; hasMissed = true) {
-      await listen(server, table, session, hasMissed, ended.signal);
-      failures = table.isTold ? 0 : failures + 1;
-      table.isTold = false;
-      if (ended.signal.aborted) return;
-      table.poll();
-      await sleep(backoffMs(failures, { firstMs: RETRY_MS, maxMs: MAX_PAUSE_MS }), ended.signal);
-      if (ended.signal.aborted) return;
-    }
-  };
-  await Promise.all([table.follow(signal, server).finally(() => ended.abort()), listening()]);
-}
-
-/** Subscribes to the topics that the table needs, until the connection ends. */
-async function listen(server: Server, table: Watched, session: SessionId, hasMissed: boolean, signal: AbortSignal) {
+  // The table starts first, because its seat lane decides which topics it needs.
+  const following = table.follow(signal, server);
   const topics = topicsOf(session);
+  let hasMissed = false;
   const subscription = subscribe(server, {
     maxTopics: Object.keys(topics).length,
     topics: () => table.needs.map((need) => topics[need]),
@@ -75,13 +55,21 @@ async function listen(server: Server, table: Watched, session: SessionId, hasMis
       table.isTold = true;
       if (hasMissed) table.compare();
     },
+    onDrop() {
+      hasMissed = true;
+      table.isTold = false;
+      table.poll();
+    },
     onChange(topic, pushed) {
       if (topic === topics.moves) table.poll(pushed);
       else if (topic === topics.batches || topic === topics.result) table.compare(pushed);
     },
   });
   table.onNeeds = subscription.update;
-  signal.addEventListener("abort", subscription.end);
-  await subscription.ended;
-  signal.removeEventListener("abort", subscription.end);
+  try {
+    await following;
+  } finally {
+    subscription.end();
+    table.isTold = false;
+  }
 }

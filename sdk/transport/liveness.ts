@@ -1,20 +1,11 @@
+import { OPEN, later } from "./reconnectingSocket";
+
 /** The part of a socket that a liveness check uses. */
 interface CheckedSocket {
   readonly readyState: number;
   send(text: string): void;
   addEventListener(type: "message", listener: () => void): void;
 }
-
-/** Schedules `work` after a delay; returns a function that cancels it. */
-export type Later = (work: () => void, milliseconds: number) => () => void;
-
-export const later: Later = (work, milliseconds) => {
-  const timer = setTimeout(work, milliseconds);
-  return () => clearTimeout(timer);
-};
-
-/** The `readyState` of an open socket. */
-export const OPEN = 1;
 
 /**
  * The ping (`QUESTION`) and pong (`PONG`) messages. They are sent as text because browsers cannot send WebSocket ping

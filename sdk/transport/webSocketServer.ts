@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { WebSocket, WebSocketServer } from "ws";
 import { watchSocket } from "./liveness";
 import { MAX_MESSAGE_CHARACTERS } from "./messageText";
-import { WebSocketTransport, keepConnected, type SocketLike } from "./webSocketTransport";
+import type { SocketLike } from "./reconnectingSocket";
+import { WebSocketTransport, keepConnected } from "./webSocketTransport";
 
 /**
  * The maximum size of a WebSocket frame, in bytes. A larger frame closes the connection before it is buffered in

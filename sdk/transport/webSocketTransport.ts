@@ -1,17 +1,8 @@
-import { PONG, OPEN, QUESTION, later, watchSocket } from "./liveness";
+import { PONG, QUESTION, watchSocket } from "./liveness";
+import { OPEN, ReconnectingSocket, later, type SocketLike } from "./reconnectingSocket";
 import type { Transport } from "./transport";
 
-/** The subset of the WebSocket API that is used here. Browsers, Node.js and the `ws` package all implement it. */
-export interface SocketLike {
-  readonly readyState: number;
-  send(text: string): void;
-  close(): void;
-  addEventListener(type: "open" | "close" | "error", listener: () => void): void;
-  addEventListener(type: "message", listener: (event: { readonly data: unknown }) => void): void;
-}
-
-const FIRST_RETRY_MS = 100;
-const LAST_RETRY_MS = 10_000;
+const BACKOFF = { firstMs: 100, maxMs: 10_000 };
 const MAX_EARLY = 64;
 
 /**
@@ -81,7 +72,8 @@ export class WebSocketTransport implements Transport {
 
 /**
  * Creates a transport that connects to a peer, and reconnects whenever the socket closes or stops responding. The delay
- * between attempts doubles from 100 milliseconds up to 10 seconds, and resets when the peer sends a message.
+ * between attempts doubles from 100 milliseconds up to 10 seconds, with jitter, and resets when the peer sends a
+ * message.
  *
  * @param connect Creates a socket, for example `() => new WebSocket(url)`.
  * @param signal Closes the transport when aborted. Closing the transport also stops the reconnection.
@@ -95,45 +87,27 @@ export function keepConnected(
   watch = watchSocket,
 ): WebSocketTransport {
   const transport = new WebSocketTransport();
-  let waitMs = FIRST_RETRY_MS;
-  let callOff = (): void => undefined;
   let unwatch = (): void => undefined;
-  const again = (): void => {
-    if (transport.isClosed) return;
-    callOff = after(open, waitMs);
-    waitMs = Math.min(waitMs * 2, LAST_RETRY_MS);
-  };
-  const open = (): void => {
-    if (transport.isClosed) return;
-    const socket = connect();
-    // Reset the backoff on a message rather than on open, because a server may accept connections only to close them.
-    socket.addEventListener("message", () => {
-      waitMs = FIRST_RETRY_MS;
-    });
-    // A failing socket also closes, and `close` starts the next attempt.
-    socket.addEventListener("error", () => undefined);
-    let isOver = false;
-    const end = (): void => {
-      if (isOver) return;
-      isOver = true;
-      unwatch();
-      again();
-    };
-    socket.addEventListener("close", end);
-    transport.attach(socket);
-    unwatch = watch(socket, () => {
-      // Closing can take a long time on a dead network, so schedule the reconnection first.
-      end();
-      socket.close();
-    });
-  };
   const stop = (): void => {
-    callOff();
     unwatch();
+    link.close();
     transport.close();
   };
+  const link: ReconnectingSocket = new ReconnectingSocket({
+    backoff: BACKOFF,
+    after,
+    connect() {
+      if (transport.isClosed) return void stop();
+      const socket = connect();
+      transport.attach(socket);
+      unwatch = watch(socket, () => link.drop());
+      return socket;
+    },
+    onMessage: () => link.confirm(),
+    onDrop: () => (transport.isClosed ? stop() : unwatch()),
+  });
   if (signal.aborted) stop();
-  else open();
+  else link.open();
   signal.addEventListener("abort", stop, { once: true });
   return transport;
 }

@@ -3,7 +3,7 @@ import { WebSocket } from "ws";
 import { anonymousClient } from "../../runtime/http/client";
 import { closeWhenMoved } from "../../runtime/http/closeWhenMoved";
 import { MAX_RELAY_FRAME_BYTES } from "../../sdk/nostr/relayLink";
-import type { SocketLike } from "../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../sdk/transport/reconnectingSocket";
 import { hostNameOf, type NostrRelay } from "./relay";
 
 const PING_MS = 30_000;

@@ -2,11 +2,13 @@ import { WebSocket } from "ws";
 import * as z from "zod";
 import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
 import { closeWhenMoved } from "../../runtime/http/closeWhenMoved";
+import { ReconnectingSocket, type SocketLike } from "../../sdk/transport/reconnectingSocket";
 
 /** The sequencer's limits on the number of topics per connection (`subscribed`) and per message (`atOnce`). */
 const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;
 /** The most connections that one feed opens. Together they follow several times the players of a full rollup. */
 const MAX_CONNECTIONS = 8;
+const BACKOFF = { firstMs: 500, maxMs: 1_000 };
 const HANDSHAKE_MS = 5_000;
 /** Time without a ping after which the connection is considered dead. The sequencer pings twice within this time. */
 const IDLE_TIMEOUT_MS = 70_000;
@@ -38,7 +40,7 @@ export class SequencerFeed {
     this.connections = [new Connection(sequencer, wanted, tell)];
   }
 
-  /** Opens the sockets that are not open. */
+  /** Starts the connections that are not running. They reconnect by themselves while any topic is wanted. */
   connect(): void {
     for (const connection of this.connections) connection.connect();
   }
@@ -77,7 +79,23 @@ export class SequencerFeed {
 class Connection {
   /** The topics to which the sequencer has confirmed a subscription. */
   readonly followed = new Set<string>();
-  private socket: WebSocket | undefined;
+  private readonly socket: ReconnectingSocket = new ReconnectingSocket({
+    backoff: BACKOFF,
+    handshakeMs: () => HANDSHAKE_MS,
+    connect: () => this.nextSocket(),
+    onOpen: () => {
+      this.socket.setDeadline(IDLE_TIMEOUT_MS);
+      this.missed = new Set(this.wasLost ? this.wanted.keys() : []);
+    },
+    onMessage: (data) => {
+      try {
+        this.take(response.parse(JSON.parse(String(data))));
+      } catch {
+        this.socket.drop();
+      }
+    },
+    onDrop: () => (this.wanted.size === 0 ? this.close() : this.forgetSubscriptions()),
+  });
   /** The subscription request that is awaiting a response. */
   private asked: { readonly way: "subscribe" | "unsubscribe"; readonly topics: ReadonlySet<string> } | undefined;
   /** Topics that were wanted while the connection was lost, and whose changes may have been missed. */
@@ -98,38 +116,13 @@ class Connection {
     return this.followed.has(topic) || this.asked?.topics.has(topic) === true;
   }
 
-  /** Opens the socket, unless it is open. */
   connect(): void {
-    if (this.socket !== undefined) return;
-    const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
-    const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes, handshakeTimeout: HANDSHAKE_MS });
-    const idleTimer = setTimeout(() => socket.terminate(), IDLE_TIMEOUT_MS).unref();
-    socket.on("upgrade", (handshake) => void closeWhenMoved(handshake.socket, url.hostname));
-    socket.on("open", () => {
-      this.missed = new Set(this.wasLost ? this.wanted.keys() : []);
-    });
-    socket.on("ping", () => idleTimer.refresh());
-    socket.on("error", () => socket.terminate());
-    socket.on("message", (data) => {
-      try {
-        this.take(response.parse(JSON.parse(String(data))));
-      } catch {
-        socket.terminate();
-      }
-    });
-    socket.on("close", () => {
-      clearTimeout(idleTimer);
-      this.wasLost = true;
-      this.followed.clear();
-      this.asked = undefined;
-      this.socket = undefined;
-    });
-    this.socket = socket;
+    if (!this.socket.isRunning) this.socket.open();
   }
 
   /** Removes the topics that it has room for from `fresh` and subscribes to them, or else drops unwanted topics. */
   subscribe(fresh: string[]): void {
-    if (this.socket?.readyState !== WebSocket.OPEN || this.asked !== undefined) return;
+    if (!this.socket.isOpen || this.asked !== undefined) return;
     const added = fresh.splice(0, Math.min(TOPIC_LIMITS.subscribed - this.followed.size, TOPIC_LIMITS.atOnce));
     const way = added.length > 0 ? "subscribe" : "unsubscribe";
     const unwanted = (): string[] => [...this.followed].filter((topic) => !this.wanted.has(topic));
@@ -141,7 +134,30 @@ class Connection {
   }
 
   close(): void {
-    this.socket?.terminate();
+    this.socket.close();
+    this.forgetSubscriptions();
+  }
+
+  private nextSocket(): SocketLike {
+    const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
+    const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes });
+    socket.on("upgrade", (handshake) => void closeWhenMoved(handshake.socket, url.hostname));
+    socket.on("ping", () => this.socket.setDeadline(IDLE_TIMEOUT_MS));
+    return {
+      get readyState() {
+        return socket.readyState;
+      },
+      send: (text) => socket.send(text),
+      // A closing handshake with a dead sequencer would keep the process alive.
+      close: () => socket.terminate(),
+      addEventListener: socket.addEventListener.bind(socket),
+    };
+  }
+
+  private forgetSubscriptions(): void {
+    this.wasLost = true;
+    this.followed.clear();
+    this.asked = undefined;
   }
 
   private take(message: z.output<typeof response>): void {
@@ -153,6 +169,7 @@ class Connection {
     const { way, topics = [] } = this.asked ?? {};
     this.asked = undefined;
     if (message.subscribed === undefined) return;
+    this.socket.confirm();
     for (const topic of topics) this.followed[way === "subscribe" ? "add" : "delete"](topic);
     if (way === "subscribe") this.tell([...topics].filter((topic) => isTable(topic) || this.missed.delete(topic)));
   }

@@ -10,7 +10,7 @@ import { findMatch, type FoundMatch } from "../../../sdk/live/findMatch";
 import { findTable, playBots } from "../../../sdk/site/lobby";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import type { Server } from "../../../sdk/site/server";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import { codeOf } from "../../support/failures";
 import { balanceOf, now } from "../../support/layer2/sequencer";
 import { FUNDS, LIVE_FREE, LIVE_WAGER, withLiveScene } from "../../support/live/liveScene";

@@ -1,40 +1,24 @@
 import { expect } from "chai";
-import { EventEmitter } from "node:events";
 import { mock } from "node:test";
 import { encodeRefereeMessage, type RefereeMessage } from "../../../protocol/game/liveMessages";
 import { MatchLink } from "../../../sdk/live/matchLink";
+import { FakeSocket } from "../../support/fakeSocket";
 
 const SNAPSHOT: RefereeMessage = { type: "snapshot", tick: 4, startsIn: 0, world: Uint8Array.of(1) };
 const FRAME: RefereeMessage = { type: "frame", tick: 5, inputs: [1, 2], stamps: [5, 6] };
 
-class FakeSocket extends EventEmitter {
-  readyState = 1;
-  readonly sent: unknown[] = [];
-
-  addEventListener(type: string, listener: (event: never) => void): void {
-    this.on(type, listener as () => void);
-  }
-
-  send(message: unknown): void {
-    this.sent.push(message);
-  }
-
-  close(): void {
-    this.readyState = 3;
-    this.emit("close");
-  }
-
+class RefereeSocket extends FakeSocket {
   deliver(message: RefereeMessage): void {
     this.emit("message", { data: encodeRefereeMessage(message).buffer });
   }
 }
 
 describe("MatchLink", () => {
-  let sockets: FakeSocket[];
+  let sockets: RefereeSocket[];
   let response: { readonly status: number; readonly error?: string };
   let link: MatchLink;
   let queries: URLSearchParams[];
-  const newest = (): FakeSocket => sockets.at(-1)!;
+  const newest = (): RefereeSocket => sockets.at(-1)!;
 
   /** Lets the link's requests finish, and then advances its timers. */
   async function wait(milliseconds: number): Promise<void> {
@@ -54,9 +38,9 @@ describe("MatchLink", () => {
     sockets = [];
     queries = [];
     response = { status: 200 };
-    const connect = (url: string): FakeSocket => {
+    const connect = (url: string): RefereeSocket => {
       queries.push(new URL(url).searchParams);
-      sockets.push(new FakeSocket());
+      sockets.push(new RefereeSocket());
       return newest();
     };
     const fetcher = async () => new Response(JSON.stringify(response), { status: response.status });

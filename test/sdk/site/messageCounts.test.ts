@@ -15,7 +15,7 @@ import type { FoundTable } from "../../../sdk/site/seatToken";
 import type { Server } from "../../../sdk/site/server";
 import { Table } from "../../../sdk/site/table";
 import { forcingAt, watch } from "../../../sdk/site/watch";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import { now } from "../../support/layer2/sequencer";
 import { walletOf } from "../../support/scenes/layer2Scene";
 import { FREE, NETWORK, startPlaySite } from "../../support/scenes/playScene";

@@ -10,7 +10,7 @@ import type { Server } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { Table, type TableOptions } from "../../../sdk/site/table";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import { VENUE, walletOf } from "../../support/scenes/layer2Scene";
 import { signTextAs, withSeats, type SeatScene } from "../../support/scenes/seatScene";
 import { until } from "../../support/until";

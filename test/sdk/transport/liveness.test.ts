@@ -1,5 +1,6 @@
 import { expect } from "chai";
-import { OPEN, QUESTION, watchSocket } from "../../../sdk/transport/liveness";
+import { QUESTION, watchSocket } from "../../../sdk/transport/liveness";
+import { OPEN } from "../../../sdk/transport/reconnectingSocket";
 
 /** A watched socket with a clock that the test controls. */
 class Scene {

@@ -1,8 +1,10 @@
 import { once } from "node:events";
+import { mock } from "node:test";
 import { expect } from "chai";
 import { WebSocket } from "ws";
 import { connectPeer, servePeers, type PeerServer } from "../../../sdk/transport/webSocketServer";
-import { WebSocketTransport, keepConnected, type SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
+import { WebSocketTransport, keepConnected } from "../../../sdk/transport/webSocketTransport";
 import type { Transport } from "../../../sdk/transport/transport";
 import { until } from "../../support/until";
 
@@ -224,6 +226,7 @@ describe("WebSocketTransport", () => {
       next = work;
       return () => undefined;
     });
+    const noJitter = mock.method(Math, "random", () => 0);
     for (let attempt = 0; attempt < 9; attempt++) {
       sockets.at(-1)?.fire("open");
       sockets.at(-1)?.fire("close");
@@ -231,6 +234,7 @@ describe("WebSocketTransport", () => {
     }
     sockets.at(-1)?.fire("message");
     sockets.at(-1)?.fire("close");
+    noJitter.mock.restore();
     expect(waits).to.deep.equal([100, 200, 400, 800, 1_600, 3_200, 6_400, 10_000, 10_000, 100]);
   });
 

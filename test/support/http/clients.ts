@@ -11,7 +11,7 @@ import { createHttpApi } from "../../../runtime/http/httpApi";
 import { httpRequest, publicRequest, type HttpResponse } from "../../../runtime/http/httpRequest";
 import { ask, socketAt } from "../../../sdk/site/server";
 import { limitConnectionReuse } from "../../../sdk/transport/connectionReuse";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import { s3Bucket } from "../../../services/files/store/s3Bucket";
 import { remoteSocket } from "../../../services/nostr/keyServerSockets";
 import type * as Forward from "../../../services/web/forward";

@@ -21,7 +21,7 @@ import {
 } from "../../../sdk/site/playerAccount";
 import { findTable } from "../../../sdk/site/lobby";
 import type { FromLobby, MatchmakingTicket } from "../../../protocol/api/lobby";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { CORE_CONTRACT_NAMES, type OnchainConfig } from "../../../protocol/api/onchainConfig";

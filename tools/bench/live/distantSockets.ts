@@ -1,5 +1,5 @@
 import { WebSocket, type MessageEvent } from "ws";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 
 /** How often the messages that have arrived are delivered. One timer for all sockets saves CPU time. */
 const DELIVERY_MS = 4;

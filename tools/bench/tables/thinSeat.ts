@@ -9,7 +9,7 @@ import { progressOf } from "../../../sdk/site/postedApi";
 import type { ConfirmedSeat } from "../../../sdk/site/seatToken";
 import { socketAt } from "../../../sdk/site/server";
 import { subscribe } from "../../../sdk/site/siteSocket";
-import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import { CELLS } from "./game";
 import type { Seat, Visit } from "./seat";
 
@@ -50,16 +50,20 @@ class ThinSeat implements Seat {
       if (!this.isPaid && !signal.aborted) throw new Error(`a seat's socket was closed after ${this.moves} moves`);
     });
     const result = RESULT_TOPIC + tableName(session);
+    const end = (): void => {
+      subscription.end();
+      this.socket.close();
+    };
     const subscription = subscribe(server, {
       maxTopics: 1,
       topics: () => [result],
       onOpen: () => undefined,
+      onDrop: end,
       onChange: (topic) => {
-        if (topic === result) subscription.end();
+        if (topic === result) end();
       },
     });
-    signal.addEventListener("abort", subscription.end);
-    void subscription.ended.then(() => this.socket.close());
+    signal.addEventListener("abort", end);
   }
 
   async play(): Promise<void> {

@@ -14,7 +14,7 @@ installFunder(async (user, shortfall) =>
 );
 const root = document.getElementById("app") as HTMLElement;
 if (isSecureContext) {
-  void followSite();
+  followSite();
   // The app also works without its service worker, which a browser refuses if the site may not store data.
   navigator.serviceWorker?.register(`/service-worker.js?${document.documentElement.lang}`).catch(() => undefined);
 }

@@ -3,7 +3,8 @@ import { WebSocket } from "ws";
 import type { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import { servePeers, type PeerServer } from "../../../../sdk/transport/webSocketServer";
-import { WebSocketTransport, keepConnected, type SocketLike } from "../../../../sdk/transport/webSocketTransport";
+import type { SocketLike } from "../../../../sdk/transport/reconnectingSocket";
+import { WebSocketTransport, keepConnected } from "../../../../sdk/transport/webSocketTransport";
 import { take } from "../../../support/games/countdown";
 import { DEPOSIT, atVersion, channelOf, clientsOf, join, type Party } from "../../../support/games/channelPlayers";
 
