@@ -15,6 +15,7 @@ export { findTable, playBots } from "../site/lobby";
 export { logIn, type Login, type LoginOptions } from "../site/logIn";
 export type { FoundTable } from "../site/seatToken";
 export { ServerError, ask, type Server } from "../site/server";
-export { Table, type TableView } from "../site/table";
+export { Table } from "../site/table/table";
+export type { TableView } from "../site/table/tableView";
 export { tablesOffered } from "../site/tableSettings";
 export { forcingAt, watch } from "../site/watch";

@@ -1,7 +1,7 @@
 import { percentsIn } from "../../protocol/game/live";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import { bytesToHex } from "../../protocol/hex";
-import type { Table } from "../site/table";
+import type { Table } from "../site/table/table";
 import { sleep } from "../sleep";
 
 /** How long a seat without a share leaves the verdict to the others, so that only one transaction is sent. */

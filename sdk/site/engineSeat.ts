@@ -8,7 +8,8 @@ import { rulesOfCode } from "../rules/ruleBook";
 import { tablesOf, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { findTable } from "./lobby";
 import type { Server } from "./server";
-import { Table, type TableView } from "./table";
+import { Table } from "./table/table";
+import type { TableView } from "./table/tableView";
 import { fastWager, tablesOffered } from "./tableSettings";
 import { forcingAt, watch } from "./watch";
 

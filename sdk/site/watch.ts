@@ -7,7 +7,8 @@ import { PostedApi } from "./postedApi";
 import { ask, chainSeconds, type Server } from "./server";
 import { subscribe } from "./siteSocket";
 import { askToForce } from "./sponsor";
-import type { Forcing, Table } from "./table";
+import type { Table } from "./table/table";
+import type { Forcing } from "./table/tableOptions";
 
 /**
  * Returns the `forcing` option for a `Table` that is played through a site.

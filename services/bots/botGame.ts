@@ -8,7 +8,7 @@ import { keySigner } from "../../sdk/layer2/l2Signer";
 import type { L2Session, SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../sdk/layer2/terms";
 import type { KeyStore } from "../../sdk/site/playerAccount";
-import { Table } from "../../sdk/site/table";
+import { Table } from "../../sdk/site/table/table";
 import type { GameStatus } from "./botDuties";
 import type { Bot } from "./botKeys";
 

@@ -5,7 +5,7 @@ import { bytesToHex } from "../../../protocol/hex";
 import type { Move } from "../../../sdk/board/host";
 import { Lock } from "../../../sdk/live/lock";
 import { postVerdict } from "../../../sdk/live/postVerdict";
-import type { TableView } from "../../../sdk/site/table";
+import type { TableView } from "../../../sdk/site/table/tableView";
 
 const FIRST_WINS = new Lock(2).verdict([10_000n, 0n]);
 

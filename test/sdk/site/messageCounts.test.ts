@@ -13,7 +13,7 @@ import { findTable } from "../../../sdk/site/lobby";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import type { FoundTable } from "../../../sdk/site/seatToken";
 import type { Server } from "../../../sdk/site/server";
-import { Table } from "../../../sdk/site/table";
+import { Table } from "../../../sdk/site/table/table";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import type { SocketLike } from "../../../sdk/transport/reconnectingSocket";
 import { now } from "../../support/layer2/sequencer";
@@ -134,7 +134,7 @@ const withSite = (test: (site: Site) => Promise<void>) =>
         network.counts = { requests: 0, handshakes: 0, frames: 0 };
         const seated = await Promise.all(players.map(sit));
         const tables = seated.map(({ table }) => table);
-        await until("both seats have a socket", () => tables.every((table) => table["lane"]?.isLive));
+        await until("both seats have a socket", () => tables.every((table) => table["sequencer"].lane?.isLive));
         for (const [moves, cell] of CELLS.entries()) {
           beforeMove?.(moves);
           const mover = tables.find(({ view }) => view.seat === moves % 2) as Table;

@@ -24,7 +24,7 @@ import { changeInvitation } from "../../../sdk/site/invitations";
 import { findTable } from "../../../sdk/site/lobby";
 import { memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import { ask } from "../../../sdk/site/server";
-import { Table } from "../../../sdk/site/table";
+import { Table } from "../../../sdk/site/table/table";
 import { liveSettings } from "../../../services/live/liveConfig";
 import { startLive } from "../../../services/live/startLive";
 import type { WebConfig } from "../../../services/web/webConfig";

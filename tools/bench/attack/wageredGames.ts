@@ -9,7 +9,8 @@ import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { after } from "../../../sdk/site/layer1";
 import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/playerAccount";
 import { ask, type Server } from "../../../sdk/site/server";
-import { Table, type TableView } from "../../../sdk/site/table";
+import { Table } from "../../../sdk/site/table/table";
+import type { TableView } from "../../../sdk/site/table/tableView";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import { playInOrder } from "../../../test/support/scenes/classroom";
 

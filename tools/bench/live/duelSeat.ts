@@ -12,7 +12,8 @@ import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import { memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import { ask, type Server } from "../../../sdk/site/server";
-import { Table, type TableView } from "../../../sdk/site/table";
+import { Table } from "../../../sdk/site/table/table";
+import type { TableView } from "../../../sdk/site/table/tableView";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import type { MatchAudit } from "./matchAudit";
 

@@ -2,7 +2,7 @@ import { getBytes, toBeHex } from "ethers";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { findTable } from "../../../sdk/site/lobby";
 import { memoryKeyStore } from "../../../sdk/site/playerAccount";
-import { Table } from "../../../sdk/site/table";
+import { Table } from "../../../sdk/site/table/table";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import { CELLS } from "./game";
 import type { Seat, Visit } from "./seat";

@@ -7,7 +7,7 @@ import { moveJson, sessionJson, type PendingState } from "../../../../../relayer
 import { extraTimeUntil } from "../../../../../relayer/layer2/sequencer/intake/extraTime";
 import { Timeouts } from "../../../../../relayer/layer2/sequencer/intake/timeouts";
 import { parseSession, type L2Session } from "../../../../../sdk/layer2/sequencerApi";
-import { afterMove } from "../../../../../sdk/site/tableReport";
+import { afterMove } from "../../../../../sdk/site/table/tableReport";
 import { forcedIn, player } from "../../../../support/layer2/ledger";
 import { balance, balanceOf, type StartOptions } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";

@@ -4,7 +4,7 @@ import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { BoardError } from "../../../../../protocol/game/tableProtocol";
 import { postVerdict } from "../../../../../sdk/live/postVerdict";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
-import type { Table } from "../../../../../sdk/site/table";
+import type { Table } from "../../../../../sdk/site/table/table";
 import { formatError } from "../../../chain/errorMessages";
 import { matchRulesOf, takeMatchLink } from "../matchSeeking";
 import { OnlineMatch, type MatchState } from "./onlineMatch";

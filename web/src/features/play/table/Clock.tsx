@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { TableView } from "../../../../../sdk/site/table";
+import type { TableView } from "../../../../../sdk/site/table/tableView";
 import { clockOf, secondsUntil, turnNoticeOf } from "./format";
 import { Notice } from "./Notice";
 

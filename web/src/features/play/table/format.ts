@@ -1,5 +1,5 @@
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
-import type { TableView } from "../../../../../sdk/site/table";
+import type { TableView } from "../../../../../sdk/site/table/tableView";
 import { chainSeconds } from "../../../../../sdk/site/server";
 import { requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import type { Table, TableView } from "../../../../../sdk/site/table";
+import type { Table } from "../../../../../sdk/site/table/table";
+import type { TableView } from "../../../../../sdk/site/table/tableView";
 import { t } from "../../../ui/language";
 import { showSheet } from "../../../ui/Sheet";
 

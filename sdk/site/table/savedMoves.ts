@@ -1,6 +1,6 @@
-import { versionOf } from "../../protocol/storedVersion";
-import type { Move } from "../board/host";
-import { requireKnownVersion } from "../store/knownVersion";
+import { versionOf } from "../../../protocol/storedVersion";
+import type { Move } from "../../board/host";
+import { requireKnownVersion } from "../../store/knownVersion";
 
 /** The number of nonces before the last settled nonce for which saved moves are retained. */
 const RETAINED_NONCES = 64;

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { parseMove, parseSession, type L2Session, type SequencerApi } from "../layer2/sequencerApi";
-import type { SessionId } from "../layer2/terms";
+import { parseMove, parseSession, type L2Session, type SequencerApi } from "../../layer2/sequencerApi";
+import type { SessionId } from "../../layer2/terms";
 
 /** What the sequencer reports about a table. It has neither field if the table was refunded or never existed. */
 export interface TableReport {

@@ -1,21 +1,22 @@
 import { expect } from "chai";
 import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
-import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
-import { ticTacToe } from "../../../sdk/games/ticTacToe";
-import { L2Account } from "../../../sdk/layer2/l2Account";
-import { walletSigner } from "../../../sdk/layer2/l2Signer";
-import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import type { SessionId } from "../../../sdk/layer2/terms";
-import { rulesOfCode } from "../../../sdk/rules/ruleBook";
-import type { Rules } from "../../../sdk/rules/rules";
-import { memoryKeyStore } from "../../../sdk/site/playerAccount";
-import { progressOf, type PostedTable } from "../../../sdk/site/postedApi";
-import { Table, type Forcing, type TableOptions } from "../../../sdk/site/table";
-import type { Fetch } from "../../../sdk/transport/fetch";
-import { ticTacToeRules } from "../../support/games/ticTacToeRules";
-import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
-import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
-import { until } from "../../support/until";
+import { SAMPLE_RULES } from "../../../../protocol/game/sampleRules";
+import { ticTacToe } from "../../../../sdk/games/ticTacToe";
+import { L2Account } from "../../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../../sdk/layer2/l2Signer";
+import { SequencerApi } from "../../../../sdk/layer2/sequencerApi";
+import type { SessionId } from "../../../../sdk/layer2/terms";
+import { rulesOfCode } from "../../../../sdk/rules/ruleBook";
+import type { Rules } from "../../../../sdk/rules/rules";
+import { memoryKeyStore } from "../../../../sdk/site/playerAccount";
+import { progressOf, type PostedTable } from "../../../../sdk/site/postedApi";
+import { Table } from "../../../../sdk/site/table/table";
+import type { Forcing, TableOptions } from "../../../../sdk/site/table/tableOptions";
+import type { Fetch } from "../../../../sdk/transport/fetch";
+import { ticTacToeRules } from "../../../support/games/ticTacToeRules";
+import { accountOf, balanceOf, now } from "../../../support/layer2/sequencer";
+import { VENUE, walletOf, withScene, type Scene } from "../../../support/scenes/layer2Scene";
+import { until } from "../../../support/until";
 
 const FUNDS = 1_000n;
 const WAGER = 100n;
@@ -437,6 +438,27 @@ describe("Table: a player's client for a rollup game", () => {
       table.poll();
       await game.ended;
       expect(table.view).to.include({ phase: "gone", isPaid: false });
+    }),
+  );
+
+  it(
+    "keeps a posted result if the sequencer forgets the table while that result is being looked up [WEBAPP-14]",
+    withGame(async (game) => {
+      await game.mark(0, 0, 4, 1, 8);
+      const lookup = Promise.withResolvers<string>();
+      const table = await game.open({ result: () => lookup.promise });
+      await table.play({ move: "0x02" });
+      await until("the table shows the payout", () => table.view.isPaid);
+      let requests = 0;
+      game.fetcher = async () => {
+        requests += 1;
+        return Response.json({}, { status: 404 });
+      };
+      table.poll();
+      await until("the sequencer has denied the session and its result", () => requests >= 2);
+      lookup.resolve(table.view.position?.state ?? "");
+      await game.ended;
+      expect(table.view).to.include({ phase: "over", isPaid: true, isProvisional: false });
     }),
   );
 

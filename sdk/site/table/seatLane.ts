@@ -1,13 +1,13 @@
-import { SEAT_TOKEN_SECONDS } from "../../protocol/api/seats";
-import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
-import { SequencerApi, type Submitted } from "../layer2/sequencerApi";
-import type { SessionId } from "../layer2/terms";
-import type { Fetch } from "../transport/fetch";
-import { fetcherOf } from "./clientToken";
-import type { KeyStore, PlayerAccount } from "./playerAccount";
+import { SEAT_TOKEN_SECONDS } from "../../../protocol/api/seats";
+import { TOKEN_PARAMETER } from "../../../protocol/api/tokens";
+import { SequencerApi, type Submitted } from "../../layer2/sequencerApi";
+import type { SessionId } from "../../layer2/terms";
+import type { Fetch } from "../../transport/fetch";
+import { fetcherOf } from "../clientToken";
+import type { KeyStore, PlayerAccount } from "../playerAccount";
 import { SeatSocket, type SeatListener } from "./seatSocket";
-import { requestSeat } from "./seatToken";
-import type { Server } from "./server";
+import { requestSeat } from "../seatToken";
+import type { Server } from "../server";
 import { fetchReport, type TableReport } from "./tableReport";
 
 const RETRY_MS = 1_000;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "../../../sdk/site/savedMoves";
+import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "../../../../sdk/site/table/savedMoves";
 
 const commit = (nonce: number, digit: string): SavedMove => ({
   nonce,

@@ -1,8 +1,8 @@
 import { hexlify } from "ethers";
-import { parseSubmitted, type L2Session, type Submitted } from "../layer2/sequencerApi";
-import type { SessionId } from "../layer2/terms";
-import { ReconnectingSocket, type SocketLike } from "../transport/reconnectingSocket";
-import { socketAt, type Server } from "./server";
+import { parseSubmitted, type L2Session, type Submitted } from "../../layer2/sequencerApi";
+import type { SessionId } from "../../layer2/terms";
+import { ReconnectingSocket, type SocketLike } from "../../transport/reconnectingSocket";
+import { socketAt, type Server } from "../server";
 import { afterMove, parseReport, type TableReport } from "./tableReport";
 
 /** After this long without a message, the connection is tested with a ping. No clock runs at a table that has ended. */
