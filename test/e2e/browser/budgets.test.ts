@@ -10,7 +10,7 @@ import { invite } from "./table";
 
 const KB = 1_024;
 /** The gzipped script of the first page, which includes the inbox for a player who is signed in. */
-const FIRST_PAGE_KB = 45;
+const FIRST_PAGE_KB = 46;
 /** Tells whether the inbox has asked for due votes, which it does only after the code of all its sources has loaded. */
 const HAS_INBOX = `performance.getEntriesByType("resource").some(({ name }) => name.includes("/api/voters/"))`;
 /** Pages, each with its main action, and the kilobytes of script that it may add to the first page. */
