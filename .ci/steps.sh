@@ -10,6 +10,7 @@ step() {
     compile) npm run compile ;;
     lint) npx run-s --continue-on-error 'lint:!(types)' ;;
     types) npm run lint:types ;;
+    promises) npm run check:promises ;;
     docs) npm run docs:build ;;
     snapshots) npm run snapshot -- --check ;;
     test) npm test ;;

@@ -50,7 +50,8 @@ export async function managerFindings({ accessManager: manager }: DeployedContra
     const role = await manager.getTargetFunctionRole(manager, manager.interface.getFunction(name).selector);
     return finding(`AccessManager.${name} role`, "ADMIN", roleName(role));
   });
-  return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
+  const closed = manager.isTargetClosed(manager).then((isClosed) => finding("AccessManager closed", false, isClosed));
+  return Promise.all([...roles, closed]);
 }
 
 /**

@@ -70,8 +70,8 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyMembers(deployment, granted),
     verifyLanes(deployment, decided),
     verifyLockboxes(deploymentFile, provider, artifacts),
-    verifyExternal(deploymentFile, parameters.apps),
   ]);
+  groups.push(verifyExternal(deploymentFile, parameters.apps));
   const findings = groups.flat().map((each) => {
     const expected = decided.get(each.subject);
     return expected === undefined ? each : finding(each.subject, expected, each.found);

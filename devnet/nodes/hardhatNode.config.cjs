@@ -4,7 +4,7 @@ const { pbkdf2Sync } = require("node:crypto");
 const { HDKey } = require("@scure/bip32");
 
 /** The `HardhatNodeOptions` that `startHardhatNode` was called with. */
-const options = JSON.parse(process.env.HARDHAT_NODE_OPTIONS);
+const options = JSON.parse(process.env.HARDHAT_NODE_OPTIONS ?? "");
 
 const MNEMONIC = "test test test test test test test test test test test junk";
 const ACCOUNTS = 20;
@@ -17,7 +17,7 @@ const BALANCE_WEI = 10n ** 22n;
 function defaultAccounts() {
   const root = HDKey.fromMasterSeed(pbkdf2Sync(MNEMONIC, "mnemonic", 2048, 64, "sha512")).derive("m/44'/60'/0'/0");
   return Array.from({ length: ACCOUNTS }, (_, index) => ({
-    privateKey: `0x${Buffer.from(root.deriveChild(index).privateKey).toString("hex")}`,
+    privateKey: `0x${Buffer.from(/** @type {Uint8Array} */ (root.deriveChild(index).privateKey)).toString("hex")}`,
     balance: `${BALANCE_WEI}`,
   }));
 }

@@ -1,7 +1,7 @@
 import { generateKeyPairSync, randomUUID, verify, type KeyObject } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { createServer, type RequestListener } from "node:http";
+import { createServer, type RequestListener, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
 import { RETURN_PATH, type ProviderName } from "../../protocol/api/identity";
@@ -63,7 +63,7 @@ async function listenerOf(
   });
   provider.Client.prototype.compareClientSecret = isSecret;
   const handle = provider.callback();
-  return async (request, response) => {
+  const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     // Drop the session cookie, so that the provider prompts for a name on every login.
     request.headers.cookie = request.headers.cookie?.replace(/\b_session[^;]*;? ?/g, "") ?? "";
     const { pathname, searchParams } = new URL(request.url ?? "", issuer);
@@ -81,6 +81,7 @@ async function listenerOf(
       consent: { grantId: await grant.save() },
     });
   };
+  return (request, response) => void respond(request, response).catch((error: Error) => response.destroy(error));
 }
 
 /** Returns true if `token` is a valid, unexpired client secret in Apple's format, a JWT signed with `key`. */

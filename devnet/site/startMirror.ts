@@ -23,5 +23,9 @@ export async function startMirror(site: string, directory: string, owner?: strin
   const exited = once(child, "exit");
   const status = async () => (await (await fetch(`${url}/file-server`)).json()) as FileServerStatus;
   await until("the private host", async () => (await status().catch(() => undefined))?.copiedAt !== undefined);
-  return { url, status, stop: () => Promise.all([child.kill("SIGKILL"), exited]) };
+  const stop = async (): Promise<void> => {
+    child.kill("SIGKILL");
+    await exited;
+  };
+  return { url, status, stop };
 }

@@ -232,14 +232,15 @@ export class SocketServer {
     socket.on("ping", (data) => {
       if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);
     });
-    socket.on("close", async () => {
+    const forget = async (): Promise<void> => {
       clearInterval(pulse);
       await connection.taken;
       release();
       usage.open -= 1;
       this.connections.delete(id);
       this.handler.closed(id);
-    });
+    };
+    socket.on("close", () => void forget());
     socket.on("message", (data, isBinary) => {
       if (isBinary) return socket.close(1_003, "texts only");
       if (socket.readyState !== WebSocket.OPEN) return;

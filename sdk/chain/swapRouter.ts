@@ -68,7 +68,7 @@ export class SwapRouter {
    * missing or has no liquidity.
    */
   async quote(tokenIn: string, tokenOut: string, amountIn: bigint): Promise<SwapQuote | undefined> {
-    const ends = [tokenIn, tokenOut].map((token) => (token === ZeroAddress ? this.wrapped() : token));
+    const ends = [tokenIn, tokenOut].map(async (token) => (token === ZeroAddress ? this.wrapped() : token));
     const [first = "", last = ""] = await Promise.all(ends);
     const path = [first, last].some((token) => this.isCos(token)) ? [first, last] : [first, this.cos, last];
     const pools: string[] = [];

@@ -93,13 +93,14 @@ async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promi
     engine = socket;
     const { receive, close } = seat.attach((message) => socket.send(JSON.stringify(message)));
     socket.on("error", () => socket.terminate()).on("close", close);
-    socket.on("message", async (text) => {
+    const take = async (text: string): Promise<void> => {
       try {
-        await receive(JSON.parse(String(text)));
+        await receive(JSON.parse(text));
       } catch {
         socket.close(1_007, "messages must be valid JSON");
       }
-    });
+    };
+    socket.on("message", (data) => void take(String(data)));
   });
   signal.addEventListener("abort", () => [() => engine?.terminate(), () => sockets.close()].forEach((end) => end()));
   await once(sockets, "listening").catch((cause: unknown) => {

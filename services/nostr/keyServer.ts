@@ -2,7 +2,14 @@ import { linkSync, mkdirSync, rmSync, writeFileSync, existsSync } from "node:fs"
 import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/nostr/nostr";
+import {
+  KINDS,
+  parseJson,
+  questionSchema,
+  type KeyResponse,
+  type Question,
+  type NostrEvent,
+} from "../../protocol/nostr/nostr";
 import { callerNamed, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
 import { joinRead } from "../../runtime/chain/readCache";
 import { configError } from "../../runtime/config/settings";
@@ -49,6 +56,14 @@ export class KeyServer {
    *   relay count as one client.
    */
   join(origin: string, connect: LinkHandlers["connect"], callerOf?: (key: string) => Caller): RelayLink {
+    const answer = async ({ id, pubkey }: NostrEvent, text: string): Promise<void> => {
+      this.responded.set(id, true);
+      const question = parseJson(questionSchema, text);
+      if (question === undefined) return;
+      const caller = callerOf?.(pubkey) ?? callerNamed(origin);
+      const response = JSON.stringify(await this.respond(pubkey, question, caller));
+      await link.publish(link.seal(KINDS.response, pubkey, response, ["e", id]));
+    };
     const link: RelayLink = new RelayLink(origin, this.secret, {
       connect,
       // Like the socket, the request for a client token uses no proxy.
@@ -56,14 +71,8 @@ export class KeyServer {
       onState: (isUp) =>
         this.deps.log.info({ relay: origin }, isUp ? "key server connected" : "key server disconnected"),
       wants: ({ kind, id }) => kind === KINDS.question && !this.responded.has(id),
-      onEvent: async ({ id, pubkey }, text) => {
-        this.responded.set(id, true);
-        const question = parseJson(questionSchema, text);
-        if (question === undefined) return;
-        const caller = callerOf?.(pubkey) ?? callerNamed(origin);
-        const response = JSON.stringify(await this.respond(pubkey, question, caller));
-        await link.publish(link.seal(KINDS.response, pubkey, response, ["e", id]));
-      },
+      onEvent: (event, text) =>
+        void answer(event, text).catch((error: unknown) => this.deps.log.info({ error }, "key request not answered")),
     });
     return link;
   }

@@ -123,7 +123,7 @@ class ReverseProxy {
       this.own.expiry.set({ domain }, leaf === undefined ? 0 : Date.parse(leaf.validTo) / 1_000);
     }
     const registries = [withBuildInfo(), this.own.registry, this.haproxy];
-    return (await Promise.all(registries.map((each) => each?.metrics()))).join("");
+    return (await Promise.all(registries.map(async (each) => each?.metrics()))).join("");
   }
 
   /**

@@ -8,9 +8,9 @@ const { brotliCompress } = require("node:zlib");
 /** Matches the gzip version of each text file that a page loads. */
 const GZIPPED_TEXT = /(\.(js|json|css|svg)|^index\.html)\.gz$/;
 
-/** See `brotli.d.cts`. */
+/** @type {typeof import("./brotli.cjs").addBrotli} */
 async function addBrotli(folder) {
-  const gzipped = readdirSync(folder, { recursive: true }).filter((file) => GZIPPED_TEXT.test(file));
+  const gzipped = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => GZIPPED_TEXT.test(file));
   const texts = gzipped.map((file) => join(folder, file.slice(0, -".gz".length)));
   const missing = texts.filter((text) => !existsSync(`${text}.br`));
   if (missing.length > 0) process.stderr.write("Compressing the web app...\n");

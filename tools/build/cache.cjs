@@ -5,6 +5,8 @@ const fs = require("node:fs");
 const { basename, dirname, join } = require("node:path");
 const { setTimeout: delay } = require("node:timers/promises");
 
+/** @import { CachedBuild } from "./cache.cjs" */
+
 /** File in each output folder that records the hash of the inputs and the size of every output. */
 const STAMP_FILE = ".build.json";
 /** Names that are never read by a build: documentation, hidden files, and folders that commands write to. */
@@ -18,7 +20,12 @@ const MAX_ATTEMPTS = 3;
 const MAX_RENAMES = 20;
 const RENAME_RETRY_MS = 100;
 
-/** Lists the files in and below `path`, relative to `root`, in the same order on every platform. */
+/**
+ * Lists the files in and below `path`, relative to `root`, in the same order on every platform.
+ * @param {string} root
+ * @param {string} path
+ * @returns {string[]}
+ */
 function listFiles(root, path) {
   const stats = fs.statSync(join(root, path), { throwIfNoEntry: false });
   if (stats === undefined) return [];
@@ -30,7 +37,10 @@ function listFiles(root, path) {
     .flatMap((entry) => (entry.isFile() ? `${path}/${entry.name}` : listFiles(root, `${path}/${entry.name}`)));
 }
 
-/** Hashes the names and contents of the input files. Modification times are ignored, because Git does not keep them. */
+/**
+ * Hashes the names and contents of the input files. Modification times are ignored, because Git does not keep them.
+ * @param {CachedBuild} target
+ */
 function hashInputs({ root, inputs }) {
   const hash = createHash("sha256");
   for (const file of inputs.flatMap((input) => listFiles(root, input))) {
@@ -40,7 +50,11 @@ function hashInputs({ root, inputs }) {
   return hash.digest("hex");
 }
 
-/** Returns true if `folder` was built from inputs with this hash, and none of its files is missing or truncated. */
+/**
+ * Returns true if `folder` was built from inputs with this hash, and none of its files is missing or truncated.
+ * @param {string} folder
+ * @param {string} hash
+ */
 function isCurrent(folder, hash) {
   try {
     const stamp = JSON.parse(fs.readFileSync(join(folder, STAMP_FILE), "utf8"));
@@ -53,20 +67,33 @@ function isCurrent(folder, hash) {
   }
 }
 
+/**
+ * @param {string} folder
+ * @param {string} hash
+ */
 function writeStamp(folder, hash) {
   const sizes = listFiles(folder, ".").map((file) => [file, fs.statSync(join(folder, file)).size]);
   fs.writeFileSync(join(folder, STAMP_FILE), JSON.stringify({ hash, sizes: Object.fromEntries(sizes) }));
 }
 
-/** Returns a value that changes whenever an input is written to, even if the change is undone afterwards. */
+/**
+ * Returns a value that changes whenever an input is written to, even if the change is undone afterwards.
+ * @param {CachedBuild} target
+ */
 function changeTimes({ root, inputs }) {
   const files = inputs.flatMap((input) => listFiles(root, input));
   return files.map((file) => fs.statSync(join(root, file)).ctimeMs).join();
 }
 
+/** @param {string} path */
 const remove = (path) => fs.rmSync(path, { recursive: true, force: true, maxRetries: 5 });
 
-/** Moves a finished draft to `folder`, unless another process has already put the same build there. */
+/**
+ * Moves a finished draft to `folder`, unless another process has already put the same build there.
+ * @param {string} draft
+ * @param {string} folder
+ * @param {string} hash
+ */
 async function publish(draft, folder, hash) {
   for (let attempt = 1; !isCurrent(folder, hash); attempt++) {
     try {
@@ -81,7 +108,11 @@ async function publish(draft, folder, hash) {
   }
 }
 
-/** Points the link at `output` to `folder`, its sibling. */
+/**
+ * Points the link at `output` to `folder`, its sibling.
+ * @param {string} output
+ * @param {string} folder
+ */
 function link(output, folder) {
   const isLinked = () => fs.existsSync(output) && fs.realpathSync(output) === fs.realpathSync(folder);
   if (isLinked()) return;
@@ -97,8 +128,12 @@ function link(output, folder) {
   fs.utimesSync(folder, new Date(), new Date());
 }
 
-/** Removes the oldest builds of a target, and the drafts of builds that were killed. */
+/**
+ * Removes the oldest builds of a target, and the drafts of builds that were killed.
+ * @param {string} output
+ */
 function prune(output) {
+  /** @param {string} prefix */
   const siblings = (prefix) =>
     fs
       .readdirSync(dirname(output))
@@ -113,7 +148,13 @@ function prune(output) {
   for (const { path } of [...oldBuilds, ...abandoned]) remove(path);
 }
 
-/** Builds into `folder`, unless the inputs change during the build. */
+/**
+ * Builds into `folder`, unless the inputs change during the build.
+ * @param {CachedBuild} target
+ * @param {string} output
+ * @param {string} folder
+ * @param {string} hash
+ */
 async function buildOnce(target, output, folder, hash) {
   // The draft is a sibling of the result, so that relative paths in source maps stay valid after the rename.
   const draft = join(dirname(output), `.${basename(output)}-${randomUUID()}`);
@@ -130,7 +171,7 @@ async function buildOnce(target, output, folder, hash) {
   }
 }
 
-/** See `cache.d.cts`. */
+/** @type {typeof import("./cache.cjs").buildIfStale} */
 async function buildIfStale(target) {
   const output = join(target.root, target.output);
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {

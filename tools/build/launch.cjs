@@ -6,40 +6,53 @@ const { pathToFileURL } = require("node:url");
 const { sourceCommit } = require("./sourceCommit.cjs");
 const { TARGETS, buildInBackground, ensureBuilt } = require("./targets.cjs");
 
-/** The targets that each command needs. A command's own script is in the first one. */
+/** @import { TargetName } from "./targets.cjs" */
+
+/**
+ * The targets that each command needs. A command's own script is in the first one.
+ * @type {Record<string, TargetName[]>}
+ */
 const COMMANDS = {
   start: ["devnet"],
   trial: ["devnet", "programs"],
   rehearsal: ["devnet"],
   relayer: ["programs"],
   site: ["programs", "web"],
-  build: Object.keys(TARGETS),
+  build: /** @type {TargetName[]} */ (Object.keys(TARGETS)),
 };
-/** The targets that a command needs only after it has deployed its contracts. */
+/**
+ * The targets that a command needs only after it has deployed its contracts.
+ * @type {Record<string, TargetName[]>}
+ */
 const LATER = { start: ["programs", "web"] };
 
+/**
+ * @param {string} command
+ * @param {string[]} args
+ */
 async function launch(command, args) {
   if (!Object.hasOwn(COMMANDS, command)) {
     throw new Error(`Usage: node tools/build/launch.cjs <${Object.keys(COMMANDS).join("|")}> [arguments]`);
   }
-  const builds = COMMANDS[command].map(ensureBuilt);
+  const builds = (COMMANDS[command] ?? []).map(ensureBuilt);
   const later = (LATER[command] ?? []).map(buildInBackground);
   // Waits for all builds even if one fails, so that their output does not arrive after the error.
   const results = await Promise.allSettled(builds);
-  const failure = results.find(({ status }) => status === "rejected");
+  const failure = results.find((result) => result.status === "rejected");
   if (failure !== undefined) {
     await Promise.all(later);
     throw failure.reason;
   }
   if (command === "build") return undefined;
-  const script = join(results[0].value, `${command}.js`);
+  const [folder = ""] = await Promise.all(builds);
+  const script = join(folder, `${command}.js`);
   // The bundles match the working tree at this moment. The program and its child processes report this commit.
   process.env.SOURCE_COMMIT = sourceCommit(join(__dirname, "../..")) ?? "";
   process.argv = [process.execPath, script, ...args];
   return script;
 }
 
-launch(process.argv[2], process.argv.slice(3)).then(
+launch(process.argv[2] ?? "", process.argv.slice(3)).then(
   (script) => script && import(pathToFileURL(script).href),
   (error) => {
     console.error(error.message);

@@ -1,9 +1,10 @@
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
+/** @param {string} path */
 const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
 
-/** See `lockedVersions.d.cts`. */
+/** @type {typeof import("./lockedVersions.cjs").requireLockedVersions} */
 function requireLockedVersions(root) {
   if (!existsSync(join(root, "node_modules"))) throw new Error('The dependencies are not installed. Run "npm ci".');
   for (const [folder, { version }] of Object.entries(readJson(join(root, "package-lock.json")).packages)) {

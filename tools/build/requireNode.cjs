@@ -3,9 +3,10 @@
 const minimum = require("../../package.json").engines.node.replace(">=", "");
 const found = process.versions.node;
 
+/** @param {string} version */
 const rank = (version) => {
   const [major, minor, patch = "0"] = version.split(".");
-  return major * 1e6 + minor * 1e3 + parseInt(patch);
+  return Number(major) * 1e6 + Number(minor) * 1e3 + parseInt(patch);
 };
 
 if (rank(found) < rank(minimum)) {

@@ -6,6 +6,8 @@ const { addBrotli } = require("./brotli.cjs");
 const { buildIfStale } = require("./cache.cjs");
 const { requireLockedVersions } = require("./lockedVersions.cjs");
 
+/** @import { Target, TargetName } from "./targets.cjs" */
+
 const ROOT = resolve(__dirname, "../..");
 
 /** Inputs of every target. npm rewrites `node_modules/.package-lock.json` whenever it installs something. */
@@ -19,7 +21,7 @@ const TOOLCHAIN = [
 ];
 const SERVER_SOURCES = ["protocol", "sdk", "runtime", "relayer", "services"];
 
-/** See `targets.d.cts`. */
+/** @type {typeof import("./targets.cjs").TARGETS} */
 const TARGETS = {
   programs: {
     title: "the relayer and the services",
@@ -46,6 +48,7 @@ const BACKGROUND_NICENESS = 10;
 
 let hasLockedVersions = false;
 
+/** @param {number} pid */
 function yieldCpu(pid) {
   try {
     setPriority(pid, BACKGROUND_NICENESS);
@@ -54,7 +57,12 @@ function yieldCpu(pid) {
   }
 }
 
-/** Runs a target's builder in a child process, so that no compiler is ever loaded into the calling program. */
+/**
+ * Runs a target's builder in a child process, so that no compiler is ever loaded into the calling program.
+ * @param {Target} target
+ * @param {string} draft
+ * @param {boolean} isBackground
+ */
 async function runBuilder({ title, builder }, draft, isBackground) {
   if (!hasLockedVersions) requireLockedVersions(ROOT);
   hasLockedVersions = true;
@@ -66,7 +74,7 @@ async function runBuilder({ title, builder }, draft, isBackground) {
     env: { ...process.env, NODE_ENV: "production", NODE_OPTIONS: "" },
     stdio: ["ignore", 2, 2],
   });
-  if (isBackground) child.once("spawn", () => yieldCpu(child.pid));
+  if (isBackground) child.once("spawn", () => yieldCpu(Number(child.pid)));
   const stop = () => child.kill();
   process.once("exit", stop);
   const [code] = await once(child, "exit");
@@ -78,6 +86,10 @@ async function runBuilder({ title, builder }, draft, isBackground) {
 
 const builds = new Map();
 
+/**
+ * @param {TargetName} name
+ * @returns {Promise<string>}
+ */
 function buildOnce(name, isBackground = false) {
   const target = TARGETS[name];
   if (!builds.has(name)) {
@@ -89,14 +101,15 @@ function buildOnce(name, isBackground = false) {
   return builds.get(name);
 }
 
-/** See `targets.d.cts`. */
+/** @type {typeof import("./targets.cjs").buildInBackground} */
 function buildInBackground(name) {
   return buildOnce(name, true).catch(() => undefined);
 }
 
+/** @type {Promise<void> | undefined} */
 let compressing;
 
-/** See `targets.d.cts`. */
+/** @type {typeof import("./targets.cjs").ensureBuilt} */
 async function ensureBuilt(name) {
   const folder = await buildOnce(name);
   if (name !== "web") return folder;
@@ -105,12 +118,12 @@ async function ensureBuilt(name) {
   return folder;
 }
 
-/** See `targets.d.cts`. */
+/** @type {typeof import("./targets.cjs").webAppForLocalhost} */
 function webAppForLocalhost() {
   return buildOnce("web");
 }
 
-/** See `targets.d.cts`. */
+/** @type {typeof import("./targets.cjs").builtProgram} */
 async function builtProgram(name) {
   return join(await ensureBuilt("programs"), `${name}.js`);
 }

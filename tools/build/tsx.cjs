@@ -2,4 +2,5 @@
 require("./requireNode.cjs");
 // These scripts are tests, examples, benchmarks and tools, so no task that they start may read the user's `.env`.
 process.env.IGNORE_DOTENV = "true";
+// @ts-expect-error The command has no type declarations.
 import("tsx/cli");

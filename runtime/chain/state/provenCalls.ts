@@ -51,7 +51,7 @@ class ProvenState extends SimpleStateManager {
     expected: Slots,
   ) {
     super();
-    for (const [account, slots] of expected) this.prove(account, [...slots]);
+    for (const [account, slots] of expected) void this.prove(account, [...slots]);
   }
 
   override async getAccount(address: Address): Promise<Account | undefined> {
@@ -98,7 +98,7 @@ class ProvenState extends SimpleStateManager {
   }
 
   private value(name: string, slot: string): Promise<bigint> {
-    if (!this.storage.has(name + slot)) this.prove(name, [slot]);
+    if (!this.storage.has(name + slot)) void this.prove(name, [slot]);
     return this.storage.get(name + slot) as Promise<bigint>;
   }
 

@@ -39,11 +39,11 @@ export function createSeeder(seeding: Seeding): { readonly server: Server; close
     const client = anonymousClient(socket.remoteAddress ?? "");
     socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
     if ([...clients.values()].filter((each) => each === client.address).length >= CONNECTIONS.perIp) {
-      return socket.destroy();
+      return void socket.destroy();
     }
     clients.set(socket, client.address);
     // Errors are expected here, because a disconnect or a malformed message ends `serve` by throwing.
-    return serve(socket, client, id, seeding)
+    void serve(socket, client, id, seeding)
       .catch(() => undefined)
       .finally(() => clients.delete(socket.destroy()));
   });

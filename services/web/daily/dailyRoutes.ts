@@ -104,8 +104,8 @@ export function addDailyRoutes(
     return { day: today, today, seed, ...(await store.scores(game, today, run.owner)) };
   });
 
-  const sweep = (): Promise<void> =>
-    store.sweep(Math.floor(clock.now() / DAY_MS)).catch((error: unknown) => log.warn({ error }, "runs not swept"));
+  const sweep = (): void =>
+    void store.sweep(Math.floor(clock.now() / DAY_MS)).catch((error: unknown) => log.warn({ error }, "runs not swept"));
   const timer = setInterval(sweep, SWEEP_MS).unref();
   app.addHook("onClose", async () => {
     clearInterval(timer);

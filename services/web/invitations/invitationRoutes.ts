@@ -165,7 +165,7 @@ function maintain(
     isReading = false;
   };
   const timers = [setInterval(sweep, SWEEP_MS).unref()];
-  if (engine.kind === "postgres") timers.push(setInterval(readChanges, CHANGES.everyMs).unref());
+  if (engine.kind === "postgres") timers.push(setInterval(() => void readChanges(), CHANGES.everyMs).unref());
   app.addHook("onClose", async () => {
     for (const timer of timers) clearInterval(timer);
     await engine.close();

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+// The campaign keeps a model of several contracts.
+// solhint-disable max-states-count
+
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {CouncilAccessManager} from "../../../contracts/access/CouncilAccessManager.sol";
 import {Gateway} from "../../../contracts/crosschain/Gateway.sol";

@@ -8,7 +8,7 @@ struct Log {
 }
 
 /// @notice The cheat codes of Foundry that the campaigns and proofs use. Halmos implements those that the proofs need.
-interface Cheats {
+interface ICheats {
     function addr(uint256 key) external pure returns (address);
     function chainId(uint256 id) external;
     function coinbase(address account) external;
@@ -26,7 +26,7 @@ interface Cheats {
     function writeLine(string calldata path, string calldata line) external;
 }
 
-Cheats constant VM = Cheats(address(uint160(uint256(keccak256("hevm cheat code")))));
+ICheats constant VM = ICheats(address(uint160(uint256(keccak256("hevm cheat code")))));
 
 /// @dev Switches on the planted bug whose number is in the environment variable `PLANT`. This has no effect on the real
 /// contracts, which never read `block.coinbase`. See `tools/prove/plant.ts`.

@@ -13,6 +13,8 @@ contract GameStandIn is ERC1155("") {
     address public immutable REGISTRY = address(this);
     address public immutable SPLITTER = address(this);
     address public constant ROYALTY_RECEIVER = address(0xb000);
+    // The getter must have the name that its callers use.
+    // solhint-disable-next-line const-name-snakecase
     uint16 public constant feeBps = 250;
     IGame private immutable _RULES = IGame(address(new AnyMoveRules()));
 

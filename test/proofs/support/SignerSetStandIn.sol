@@ -6,6 +6,8 @@ import {Offence, SignerKey} from "../../../contracts/validators/IValidatorRegist
 /// @notice Stands in for the gateway and the validator registry, as far as batch certificates need them. Every epoch
 /// has the same signers. A slash is counted, and makes the set unaccountable until it is published again.
 contract SignerSetStandIn {
+    // The getter must have the name that its callers use.
+    // solhint-disable-next-line immutable-vars-naming
     address public immutable registry = address(this);
     mapping(address signer => uint256) public slashesOf;
     address[] private _signers;

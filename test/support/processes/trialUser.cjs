@@ -9,7 +9,7 @@ const shift = Number(process.env.CLOCK_SHIFT_MS ?? 0);
 if (shift !== 0) {
   const now = Date.now;
   globalThis.Date = new Proxy(Date, {
-    construct: (target, args) => new target(...(args.length === 0 ? [now() + shift] : args)),
+    construct: (target, args) => Reflect.construct(target, args.length === 0 ? [now() + shift] : args),
   });
   Date.now = () => now() + shift;
 }

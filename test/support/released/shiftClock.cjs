@@ -3,13 +3,13 @@
 // Moves `Date` to the time of a fixture, whose signer sets, deadlines and tokens would otherwise have expired. A program
 // loads this file first, and gets the difference in milliseconds from `CLOCK_SHIFT_MS`.
 
-/** See `shiftClock.d.cts`. */
+/** @type {typeof import("./shiftClock.cjs").shiftClock} */
 function shiftClock(shiftMs) {
   const real = Date;
   const now = () => real.now() + shiftMs;
   globalThis.Date = new Proxy(real, {
     construct: (target, args, kind) => Reflect.construct(target, args.length === 0 ? [now()] : args, kind),
-    get: (target, name) => (name === "now" ? now : target[name]),
+    get: (target, name) => (name === "now" ? now : Reflect.get(target, name)),
   });
   return () => {
     globalThis.Date = real;

@@ -13,7 +13,8 @@ const { threadId } = require("node:worker_threads");
 
 const EVERY_MS = 4_000;
 
-const reportOf = (thread) => join(process.env.PROCESS_DIRECTORY, `thread-${thread}.heap`);
+/** @param {number} thread */
+const reportOf = (thread) => join(/** @type {string} */ (process.env.PROCESS_DIRECTORY), `thread-${thread}.heap`);
 
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc");
