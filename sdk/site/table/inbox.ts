@@ -32,7 +32,7 @@ export class Inbox {
   }
 
   /** Waits for news. If none arrives in time, the report expires, so that the next round polls the sequencer. */
-  async wait(milliseconds: number): Promise<void> {
+  async untilNews(milliseconds: number): Promise<void> {
     if (this.hasNews) return;
     const timer = setTimeout(() => this.deliver({ type: "reportExpired" }), milliseconds);
     await new Promise<void>((resolve) => {

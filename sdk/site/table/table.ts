@@ -196,7 +196,7 @@ export class Table {
       this.onNeeds();
       this.posted.schedule();
       this.result.schedule();
-      if (!again && !signal.aborted) await this.inbox.wait(this.pauseMs(failures));
+      if (!again && !signal.aborted) await this.inbox.untilNews(this.pauseMs(failures));
     }
   }
 

@@ -68,7 +68,9 @@ export function recordedVisit(origin: string) {
       sockets.push(socket);
       const send = (text: string): void => socket.send(text, () => sent.push(text));
       return {
-        readyState: 0,
+        get readyState() {
+          return socket.readyState;
+        },
         send,
         close: () => socket.close(),
         addEventListener: socket.addEventListener.bind(socket),
