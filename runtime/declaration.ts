@@ -1,4 +1,8 @@
 import type * as z from "zod";
+import type { Alert } from "./declared/alerts";
+import type { Duties } from "./declared/duties";
+import type { MetricSet } from "./declared/metrics";
+import type { Routes } from "./declared/routes";
 
 /** The data that a program keeps between two starts. */
 export interface StoreDeclaration {
@@ -19,4 +23,9 @@ export interface Declaration {
   readonly settings: z.ZodType;
   /** Absent if the program keeps no data. */
   readonly store?: StoreDeclaration;
+  readonly routes: Routes;
+  /** Absent if the program has no duties for which it would hand a lease over. */
+  readonly duties?: Duties;
+  readonly metrics: readonly MetricSet[];
+  readonly alerts?: readonly Alert[];
 }

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { posix } from "node:path";
 import type { MarkdownEnv, MarkdownRenderer } from "vitepress";
-import { PROJECT_PAGES } from "../../tools/docs/markdown";
+import { ALERTS, PROJECT_PAGES } from "../../tools/docs/markdown";
 
 type Token = ReturnType<MarkdownRenderer["parse"]>[number];
 
@@ -16,7 +16,8 @@ function resolveLink(open: Token, close: Token, page: string): void {
   const file = posix.join("docs", posix.dirname(page), decodeURI(path));
   if (!existsSync(new URL(file, ROOT))) throw new Error(`docs/${page} links to ${file}, which does not exist.`);
 
-  const target = PROJECT_PAGES[file] ?? file;
+  const isAlert = file === ALERTS.rules && anchor !== undefined;
+  const target = isAlert ? ALERTS.page : (PROJECT_PAGES[file] ?? file);
   const hash = anchor === undefined ? "" : `#${anchor}`;
   if (target.startsWith("docs/") && target.endsWith(".md")) {
     open.attrSet("href", `${target.slice("docs".length).replace(/\/README\.md$/, "/index.md")}${hash}`);

@@ -93,7 +93,9 @@ const REFERENCE: Item[] = [
   group("SDK", pagesIn("reference/sdk")),
   group("Tasks and commands", pagesIn("reference/commands", "hardhat relayer site")),
   group("Configuration", pagesIn("reference/configuration")),
-  ...["indexer-api", "errors", "roles", "constants"].map((name) => page(`reference/${name}`)),
+  ...["routes", "indexer-api", "stores", "duties", "errors", "roles", "constants"].map((name) =>
+    page(`reference/${name}`),
+  ),
   group("Monitoring", pagesIn("reference/monitoring", "metrics")),
   page("reference/results/benchmarks"),
 ];

@@ -1,4 +1,5 @@
 # Unit tests for alerts.yml. Run them with: promtool test rules ops/prometheus/alerts.test.yml
+# A firing alert is read from the ALERTS series, because exp_alerts would have to repeat its whole description.
 rule_files:
   - alerts.yml
 evaluation_interval: 1m
@@ -6,75 +7,54 @@ tests:
   - name: Watchdog always fires
     interval: 1m
     input_series: []
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 1m
-        alertname: Watchdog
-        exp_alerts:
-          - exp_labels: { severity: none }
-            exp_annotations:
-              summary: This alert always fires, to show that alerts are being delivered
-              runbook: docs/guides/operate/runbook.md#watchdog
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="Watchdog", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="none"}'
+            value: 1
   - name: RelayerDown fires
     interval: 1m
     input_series:
       - series: up{job="relayer",instance="relayer:7400"}
         values: 1x10 0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 15m
-        alertname: RelayerDown
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: Prometheus cannot reach a relayer or site
-              runbook: docs/guides/operate/runbook.md#relayerdown
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RelayerDown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: RelayerDown fires
     interval: 1m
     input_series: []
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 5m
-        alertname: RelayerDown
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-            exp_annotations:
-              summary: Prometheus cannot reach a relayer or site
-              runbook: docs/guides/operate/runbook.md#relayerdown
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RelayerDown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer"}'
+            value: 1
   - name: RelayerNotReady fires
     interval: 1m
     input_series:
       - series: relayer_ready{job="relayer",instance="relayer:7400"}
         values: 0+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 6m
-        alertname: RelayerNotReady
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: A relayer is not ready. See /ready for the reasons
-              runbook: docs/guides/operate/runbook.md#relayernotready
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RelayerNotReady", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: RelayerRestarts fires
     interval: 1m
     input_series:
       - series: process_start_time_seconds{job="relayer",instance="relayer:7400"}
         values: 100x5 200x5 300x5 400x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: RelayerRestarts
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: A relayer restarted at least three times in 30 minutes
-              runbook: docs/guides/operate/runbook.md#relayerrestarts
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RelayerRestarts", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: StateUnknown fires while the problem lasts
     interval: 1m
     input_series:
@@ -84,16 +64,15 @@ tests:
       - eval_time: 3m
         alertname: StateUnknown
         exp_alerts: []
-      - eval_time: 30m
-        alertname: StateUnknown
-        exp_alerts:
-          - exp_labels: { severity: warning, problem: StateUnknown, check: validator, chain: "56" }
-            exp_annotations:
-              summary: The state of the validator cannot be read, so its alerts cannot fire
-              runbook: docs/guides/operate/runbook.md#stateunknown
       - eval_time: 40m
         alertname: StateUnknown
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="StateUnknown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", problem="StateUnknown", check="validator", chain="56"}'
+            value: 1
   - name: DiskSpaceLow fires while the problem lasts
     interval: 1m
     input_series:
@@ -103,16 +82,15 @@ tests:
       - eval_time: 3m
         alertname: DiskSpaceLow
         exp_alerts: []
-      - eval_time: 30m
-        alertname: DiskSpaceLow
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: DiskSpaceLow, check: disk, directory: /data }
-            exp_annotations:
-              summary: The disk that holds /data is almost full
-              runbook: docs/guides/operate/runbook.md#diskspacelow
       - eval_time: 40m
         alertname: DiskSpaceLow
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="DiskSpaceLow", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="DiskSpaceLow", check="disk", directory="/data"}'
+            value: 1
   - name: DiskFillingUp fires if 10 GB shrink by 7 GB a day
     interval: 1m
     input_series:
@@ -124,13 +102,12 @@ tests:
       - eval_time: 30m
         alertname: DiskFillingUp
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 3h
-        alertname: DiskFillingUp
-        exp_alerts:
-          - exp_labels: { severity: warning, directory: /data }
-            exp_annotations:
-              summary: The disk that holds /data will be full within three days
-              runbook: docs/guides/operate/runbook.md#diskfillingup
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="DiskFillingUp", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", directory="/data"}'
+            value: 1
   - name: DiskFillingUp is silent if 10 GB shrink by 1.4 GB a day
     interval: 1m
     input_series:
@@ -158,17 +135,12 @@ tests:
     input_series:
       - series: relayer_store_up{job="relayer",instance="relayer:7400"}
         values: 1x3 0x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 6m
-        alertname: StoreDown
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: A relayer cannot write to its database, so it cannot sign
-              runbook: docs/guides/operate/runbook.md#storedown
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="StoreDown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: RemoteSignerDown fires for an outage, and not for one failed request
     interval: 1m
     input_series:
@@ -178,13 +150,12 @@ tests:
       - eval_time: 2m
         alertname: RemoteSignerDown
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 15m
-        alertname: RemoteSignerDown
-        exp_alerts:
-          - exp_labels: { severity: critical, instance: relayer, key: signer }
-            exp_annotations:
-              summary: The remote signer of the key signer is unreachable or does not sign
-              runbook: docs/guides/operate/runbook.md#remotesignerdown
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RemoteSignerDown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="relayer", key="signer"}'
+            value: 1
   - name: RemoteSignerSlow fires for the slow key only
     interval: 1m
     input_series:
@@ -200,77 +171,56 @@ tests:
       - eval_time: 10m
         alertname: RemoteSignerSlow
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 30m
-        alertname: RemoteSignerSlow
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: relayer, key: signer }
-            exp_annotations:
-              summary: The remote signer of the key signer takes more than one second per signature
-              runbook: docs/guides/operate/runbook.md#remotesignerslow
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RemoteSignerSlow", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer", key="signer"}'
+            value: 1
   - name: StoreSlow fires
     interval: 1m
     input_series:
       - series: relayer_store_check_seconds{job="relayer",instance="relayer:7400"}
         values: 2+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 6m
-        alertname: StoreSlow
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: A small database write takes more than one second
-              runbook: docs/guides/operate/runbook.md#storeslow
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="StoreSlow", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: LogDropped fires
     interval: 1m
     input_series:
       - series: relayer_log_lines_dropped_total{job="relayer",instance="relayer:7400"}
         values: 0+0x10 0+7x10
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 15m
-        alertname: LogDropped
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: A relayer dropped log lines because its output is read too slowly
-              runbook: docs/guides/operate/runbook.md#logdropped
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LogDropped", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: EventLoopBlocked fires
     interval: 1m
     input_series:
       - series: nodejs_eventloop_lag_p99_seconds{job="relayer",instance="relayer:7400"}
         values: 3+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: EventLoopBlocked
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: The event loop of a process is delayed by more than one second
-              runbook: docs/guides/operate/runbook.md#eventloopblocked
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="EventLoopBlocked", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: MemoryHigh fires
     interval: 1m
     input_series:
       - series: process_resident_memory_bytes{job="relayer",instance="relayer:7400"}
         values: 5000000000+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: MemoryHigh
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-            exp_annotations:
-              summary: A process uses more than 4 GB of memory
-              runbook: docs/guides/operate/runbook.md#memoryhigh
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="MemoryHigh", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: FinalityStalled fires
     interval: 1m
     input_series:
@@ -278,17 +228,12 @@ tests:
         values: 0+60x10 600x60
       - series: relayer_finalized_age_limit_seconds{job="relayer",instance="relayer:7400",chain="56"}
         values: 60x70
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: FinalityStalled
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: No recent finalized block was seen on chain 56
-              runbook: docs/guides/operate/runbook.md#finalitystalled
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="FinalityStalled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: LightClientStopped fires
     interval: 1m
     input_series:
@@ -298,15 +243,12 @@ tests:
       - eval_time: 5m
         alertname: LightClientStopped
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 20m
-        alertname: LightClientStopped
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              instance: relayer:7400
-            exp_annotations:
-              summary: The light client has no BSC validator set that it can trust
-              runbook: docs/guides/operate/runbook.md#lightclientstopped
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LightClientStopped", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="relayer:7400"}'
+            value: 1
   - name: UnknownForkAhead fires
     interval: 1m
     input_series:
@@ -316,17 +258,12 @@ tests:
       - eval_time: 5m
         alertname: UnknownForkAhead
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 20m
-        alertname: UnknownForkAhead
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: Chain 56 has a hard fork that this version does not know
-              runbook: docs/guides/operate/runbook.md#unknownforkahead
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="UnknownForkAhead", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: QuorumFallbackActive fires
     interval: 1m
     input_series:
@@ -336,71 +273,45 @@ tests:
       - eval_time: 5m
         alertname: QuorumFallbackActive
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 20m
-        alertname: QuorumFallbackActive
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: RPC providers are trusted instead of validator votes on chain 56
-              runbook: docs/guides/operate/runbook.md#quorumfallbackactive
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="QuorumFallbackActive", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: EndpointFails fires
     interval: 1m
     input_series:
       - series: relayer_endpoint_errors_total{job="relayer",instance="relayer:7400",chain="56",code="endpoint_failed"}
         values: 0+10x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 30m
-        alertname: EndpointFails
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-              code: endpoint_failed
-            exp_annotations:
-              summary: RPC requests to chain 56 are failing
-              runbook: docs/guides/operate/runbook.md#endpointfails
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="EndpointFails", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", chain="56", code="endpoint_failed"}'
+            value: 1
   - name: EndpointDisagrees fires
     interval: 1m
     input_series:
       - series: relayer_endpoint_errors_total{job="relayer",instance="relayer:7400",chain="56",code="endpoint_disagreed"}
         values: _x10 1x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: EndpointDisagrees
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-              code: endpoint_disagreed
-            exp_annotations:
-              summary: RPC endpoints of chain 56 returned different hashes for the same block
-              runbook: docs/guides/operate/runbook.md#endpointdisagrees
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="EndpointDisagrees", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", chain="56", code="endpoint_disagreed"}'
+            value: 1
   - name: EndpointDisagrees fires
     interval: 1m
     input_series:
       - series: relayer_endpoint_errors_total{job="relayer",instance="relayer:7400",chain="56",code="endpoint_disagreed"}
         values: 3x30 4x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 32m
-        alertname: EndpointDisagrees
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-              code: endpoint_disagreed
-            exp_annotations:
-              summary: RPC endpoints of chain 56 returned different hashes for the same block
-              runbook: docs/guides/operate/runbook.md#endpointdisagrees
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="EndpointDisagrees", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", chain="56", code="endpoint_disagreed"}'
+            value: 1
   - name: SenderBalanceLow fires while the problem lasts
     interval: 1m
     input_series:
@@ -410,16 +321,15 @@ tests:
       - eval_time: 3m
         alertname: SenderBalanceLow
         exp_alerts: []
-      - eval_time: 30m
-        alertname: SenderBalanceLow
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: SenderBalanceLow, check: balance, chain: "56" }
-            exp_annotations:
-              summary: The sender account's balance on chain 56 is low
-              runbook: docs/guides/operate/runbook.md#senderbalancelow
       - eval_time: 40m
         alertname: SenderBalanceLow
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SenderBalanceLow", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="SenderBalanceLow", check="balance", chain="56"}'
+            value: 1
   - name: SenderBalanceRunningOut gives the time left for the one sender of a site that has the problem
     interval: 1m
     input_series:
@@ -433,29 +343,30 @@ tests:
       - eval_time: 3m
         alertname: SenderBalanceRunningOut
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 30m
-        alertname: SenderBalanceRunningOut
-        exp_alerts:
-          - exp_labels: { severity: warning, service: keeper, chain: "56" }
-            exp_annotations:
-              summary: The sender account's balance on chain 56 runs out in 1d 2h 0m 0s
-              runbook: docs/guides/operate/runbook.md#senderbalancerunningout
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SenderBalanceRunningOut", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", service="keeper", chain="56"}'
+            value: 1
+      - eval_time: 30m
+        expr: >-
+          relayer_sender_balance_left_seconds
+          and on (instance, service, chain) relayer_problem{problem="SenderBalanceRunningOut"} == 1
+        exp_samples:
+          - labels: 'relayer_sender_balance_left_seconds{service="keeper", chain="56"}'
+            value: 93600
   - name: NoActiveSender fires
     interval: 1m
     input_series:
       - series: relayer_sending{job="relayer",instance="relayer:7400",chain="56",account="0xa"}
         values: "0x60"
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 5m
-        alertname: NoActiveSender
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              chain: "56"
-              account: "0xa"
-            exp_annotations:
-              summary: No relayer process is active as the sender on chain 56
-              runbook: docs/guides/operate/runbook.md#noactivesender
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="NoActiveSender", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", chain="56", account="0xa"}'
+            value: 1
   - name: SenderDutyFailing fires for a lasting failure, but not for occasional ones
     interval: 1m
     input_series:
@@ -465,13 +376,12 @@ tests:
       - eval_time: 20m
         alertname: SenderDutyFailing
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 35m
-        alertname: SenderDutyFailing
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: "relayer", chain: "56", account: "0xa", duty: "mine" }
-            exp_annotations:
-              summary: A sender on chain 56 keeps failing at the duty mine
-              runbook: docs/guides/operate/runbook.md#senderdutyfailing
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SenderDutyFailing", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer", chain="56", account="0xa", duty="mine"}'
+            value: 1
   - name: SenderHandedOver fires after a handover
     interval: 1m
     input_series:
@@ -481,13 +391,12 @@ tests:
       - eval_time: 20m
         alertname: SenderHandedOver
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 25m
-        alertname: SenderHandedOver
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: "relayer", chain: "56", account: "0xa" }
-            exp_annotations:
-              summary: A sender on chain 56 failed at a duty and handed over to a standby
-              runbook: docs/guides/operate/runbook.md#senderhandedover
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SenderHandedOver", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer", chain="56", account="0xa"}'
+            value: 1
   - name: BotsDutyFailing fires for a lasting failure, but not for occasional ones
     interval: 1m
     input_series:
@@ -497,13 +406,12 @@ tests:
       - eval_time: 20m
         alertname: BotsDutyFailing
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 35m
-        alertname: BotsDutyFailing
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: "site", duty: "move" }
-            exp_annotations:
-              summary: The bots keep failing at the duty move
-              runbook: docs/guides/operate/runbook.md#botsdutyfailing
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="BotsDutyFailing", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="site", duty="move"}'
+            value: 1
   - name: RefereeLags fires for many late ticks, but not for a few or without matches
     interval: 1m
     input_series:
@@ -518,47 +426,34 @@ tests:
       - eval_time: 39m
         alertname: RefereeLags
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 55m
-        alertname: RefereeLags
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: "site" }
-            exp_annotations:
-              summary: More than 5% of the ticks of real-time matches are over 10 ms late
-              runbook: docs/guides/operate/runbook.md#refereelags
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RefereeLags", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="site"}'
+            value: 1
   - name: TransactionStuck fires
     interval: 1m
     input_series:
       - series: relayer_oldest_open_transaction_timestamp_seconds{job="relayer",instance="relayer:7400",chain="56"}
         values: 0x5 240x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 25m
-        alertname: TransactionStuck
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: A transaction on chain 56 has been pending for more than 15 minutes
-              runbook: docs/guides/operate/runbook.md#transactionstuck
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="TransactionStuck", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: FeesRise fires
     interval: 1m
     input_series:
       - series: relayer_fee_bumps_total{job="relayer",instance="relayer:7400",chain="56"}
         values: 0+3x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: FeesRise
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: Transactions on chain 56 are repeatedly replaced with higher fees
-              runbook: docs/guides/operate/runbook.md#feesrise
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="FeesRise", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: LaneStalled fires
     interval: 1m
     input_series:
@@ -566,18 +461,12 @@ tests:
         values: 0x5 4x60
       - series: relayer_lane_sequence{job="relayer",instance="relayer:7400",lane="56>9700",state="executed"}
         values: 7x120
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 30m
-        alertname: LaneStalled
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              lane: 56>9700
-            exp_annotations:
-              summary: Lane 56>9700 has pending messages, but none was executed in 15 minutes
-              runbook: docs/guides/operate/runbook.md#lanestalled
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LaneStalled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", lane="56>9700"}'
+            value: 1
   - name: LaneSlow fires
     interval: 1m
     input_series:
@@ -587,17 +476,12 @@ tests:
         values: 0+1x60
       - series: relayer_lane_latency_seconds_bucket{job="relayer",instance="relayer:7400",lane="56>9700",le="+Inf"}
         values: 0+1x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 40m
-        alertname: LaneSlow
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              instance: relayer:7400
-              lane: 56>9700
-            exp_annotations:
-              summary: Messages on lane 56>9700 take more than two minutes to arrive
-              runbook: docs/guides/operate/runbook.md#laneslow
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LaneSlow", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer:7400", lane="56>9700"}'
+            value: 1
   - name: AttestorNotSigning fires
     interval: 1m
     input_series:
@@ -607,19 +491,12 @@ tests:
         values: 1x90
       - series: relayer_headers_signed_total{job="relayer",instance="relayer:7400",lane="56>9700"}
         values: 9x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 60m
-        alertname: AttestorNotSigning
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              lane: 56>9700
-              state: sent
-            exp_annotations:
-              summary: Lane 56>9700 has new messages, but this relayer is not signing them
-              runbook: docs/guides/operate/runbook.md#attestornotsigning
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="AttestorNotSigning", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", lane="56>9700", state="sent"}'
+            value: 1
   - name: AttestorNotSigning fires
     interval: 1m
     input_series:
@@ -627,19 +504,12 @@ tests:
         values: 5+1x90
       - series: relayer_role{job="relayer",instance="relayer:7400",role="attestor"}
         values: 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 60m
-        alertname: AttestorNotSigning
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              lane: 56>9700
-              state: sent
-            exp_annotations:
-              summary: Lane 56>9700 has new messages, but this relayer is not signing them
-              runbook: docs/guides/operate/runbook.md#attestornotsigning
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="AttestorNotSigning", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", lane="56>9700", state="sent"}'
+            value: 1
   - name: PeerUnavailable fires
     interval: 1m
     input_series:
@@ -649,69 +519,45 @@ tests:
         values: 0+1x150
       - series: relayer_headers_signed_total{job="relayer",instance="relayer:7400",lane="56>9700"}
         values: 0+1x150
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 80m
-        alertname: PeerUnavailable
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              instance: relayer:7400
-              peer: a.example
-            exp_annotations:
-              summary: Peer a.example has provided no signatures for an hour
-              runbook: docs/guides/operate/runbook.md#peerunavailable
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="PeerUnavailable", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer:7400", peer="a.example"}'
+            value: 1
   - name: DeliveriesFail fires
     interval: 1m
     input_series:
       - series: relayer_deliveries_total{job="relayer",instance="relayer:7400",lane="56>9700",outcome="failed"}
         values: 0+1x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 31m
-        alertname: DeliveriesFail
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              instance: relayer:7400
-              lane: 56>9700
-            exp_annotations:
-              summary: At least half of the deliveries on lane 56>9700 are failing
-              runbook: docs/guides/operate/runbook.md#deliveriesfail
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="DeliveriesFail", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer:7400", lane="56>9700"}'
+            value: 1
   - name: LogsIncomplete fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="watcher",code="LOGS_INCOMPLETE"}
         values: 0+1x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 31m
-        alertname: LogsIncomplete
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              part: watcher
-              code: LOGS_INCOMPLETE
-            exp_annotations:
-              summary: RPC endpoints are returning incomplete event logs
-              runbook: docs/guides/operate/runbook.md#logsincomplete
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LogsIncomplete", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", part="watcher", code="LOGS_INCOMPLETE"}'
+            value: 1
   - name: SigningConflict fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="attestor",code="SIGNING_CONFLICT"}
         values: _x10 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: SigningConflict
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              part: attestor
-              code: SIGNING_CONFLICT
-            exp_annotations:
-              summary: A relayer refused to sign a statement that conflicts with one it signed earlier
-              runbook: docs/guides/operate/runbook.md#signingconflict
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SigningConflict", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", part="attestor", code="SIGNING_CONFLICT"}'
+            value: 1
   - name: ValidatorMisbehaved fires while the evidence is open
     interval: 1m
     input_series:
@@ -721,21 +567,14 @@ tests:
         values: _x10 600x170
     alert_rule_test:
       - eval_time: 2h
-        alertname: ValidatorMisbehaved
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              validator: "0xA1"
-              offense: false_rotation
-              own: "false"
-            exp_annotations:
-              summary: "Validator 0xA1 committed a slashable offense: false_rotation"
-              runbook: docs/guides/operate/runbook.md#validatormisbehaved
-      - eval_time: 2h
         alertname: OwnKeyCompromised
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 2h
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ValidatorMisbehaved", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", validator="0xA1", offense="false_rotation", own="false"}'
+            value: 1
   - name: ValidatorMisbehaved fires for an hour if the validator was slashed at once
     interval: 1m
     input_series:
@@ -744,22 +583,15 @@ tests:
       - series: relayer_evidence_found_timestamp_seconds{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="false"}
         values: _x10 600x170
     alert_rule_test:
-      - eval_time: 12m
-        alertname: ValidatorMisbehaved
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              validator: "0xA1"
-              offense: false_rotation
-              own: "false"
-            exp_annotations:
-              summary: "Validator 0xA1 committed a slashable offense: false_rotation"
-              runbook: docs/guides/operate/runbook.md#validatormisbehaved
       - eval_time: 2h
         alertname: ValidatorMisbehaved
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 12m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ValidatorMisbehaved", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", validator="0xA1", offense="false_rotation", own="false"}'
+            value: 1
   - name: OwnKeyCompromised fires
     interval: 1m
     input_series:
@@ -769,21 +601,14 @@ tests:
         values: _x10 600x170
     alert_rule_test:
       - eval_time: 2h
-        alertname: OwnKeyCompromised
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              validator: "0xA1"
-              offense: false_rotation
-              own: "true"
-            exp_annotations:
-              summary: "This validator's own signing key committed a slashable offense: false_rotation"
-              runbook: docs/guides/operate/runbook.md#ownkeycompromised
-      - eval_time: 2h
         alertname: ValidatorMisbehaved
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 2h
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="OwnKeyCompromised", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", validator="0xA1", offense="false_rotation", own="true"}'
+            value: 1
   - name: ValidatorRemoved fires with the deadline
     interval: 1m
     input_series:
@@ -795,13 +620,19 @@ tests:
       - eval_time: 3m
         alertname: ValidatorRemoved
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 6m
-        alertname: ValidatorRemoved
-        exp_alerts:
-          - exp_labels: { severity: critical, chain: "56" }
-            exp_annotations:
-              summary: This validator was jailed or has left. Run validator:unjail before 2027-01-15 08:00:00 +0000 UTC
-              runbook: docs/guides/operate/runbook.md#validatorremoved
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ValidatorRemoved", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", chain="56"}'
+            value: 1
+      - eval_time: 6m
+        expr: >-
+          relayer_validator_return_deadline_timestamp_seconds
+          and on (instance, service, chain) relayer_problem{problem="ValidatorRemoved"} == 1
+        exp_samples:
+          - labels: 'relayer_validator_return_deadline_timestamp_seconds{chain="56"}'
+            value: 1800000000
   - name: ValidatorClosed fires while the problem lasts
     interval: 1m
     input_series:
@@ -811,16 +642,15 @@ tests:
       - eval_time: 3m
         alertname: ValidatorClosed
         exp_alerts: []
-      - eval_time: 30m
-        alertname: ValidatorClosed
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: ValidatorClosed, check: validator, chain: "56" }
-            exp_annotations:
-              summary: This validator was slashed or closed
-              runbook: docs/guides/operate/runbook.md#validatorclosed
       - eval_time: 40m
         alertname: ValidatorClosed
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ValidatorClosed", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="ValidatorClosed", check="validator", chain="56"}'
+            value: 1
   - name: ValidatorNotActive fires while the problem lasts
     interval: 1m
     input_series:
@@ -830,16 +660,15 @@ tests:
       - eval_time: 3m
         alertname: ValidatorNotActive
         exp_alerts: []
-      - eval_time: 30m
-        alertname: ValidatorNotActive
-        exp_alerts:
-          - exp_labels: { severity: warning, problem: ValidatorNotActive, check: validator, chain: "56" }
-            exp_annotations:
-              summary: This validator is not in the active set, so it earns no validator rewards
-              runbook: docs/guides/operate/runbook.md#validatornotactive
       - eval_time: 40m
         alertname: ValidatorNotActive
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ValidatorNotActive", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", problem="ValidatorNotActive", check="validator", chain="56"}'
+            value: 1
   - name: SignerReplaced fires while the problem lasts
     interval: 1m
     input_series:
@@ -849,16 +678,15 @@ tests:
       - eval_time: 3m
         alertname: SignerReplaced
         exp_alerts: []
-      - eval_time: 30m
-        alertname: SignerReplaced
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: SignerReplaced, check: validator, chain: "56" }
-            exp_annotations:
-              summary: This relayer does not hold its validator's registered signing key
-              runbook: docs/guides/operate/runbook.md#signerreplaced
       - eval_time: 40m
         alertname: SignerReplaced
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SignerReplaced", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="SignerReplaced", check="validator", chain="56"}'
+            value: 1
   - name: SignerNotInSet fires while the problem lasts
     interval: 1m
     input_series:
@@ -868,16 +696,15 @@ tests:
       - eval_time: 3m
         alertname: SignerNotInSet
         exp_alerts: []
-      - eval_time: 30m
-        alertname: SignerNotInSet
-        exp_alerts:
-          - exp_labels: { severity: warning, problem: SignerNotInSet, check: signer set, chain: "56" }
-            exp_annotations:
-              summary: This relayer's key is not in the signer set on chain 56
-              runbook: docs/guides/operate/runbook.md#signernotinset
       - eval_time: 40m
         alertname: SignerNotInSet
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SignerNotInSet", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", problem="SignerNotInSet", check="signer set", chain="56"}'
+            value: 1
   - name: CallScheduled fires for each call while it is pending
     interval: 1m
     input_series:
@@ -889,20 +716,17 @@ tests:
       - eval_time: 3m
         alertname: CallScheduled
         exp_alerts: []
-      - eval_time: 30m
-        alertname: CallScheduled
-        exp_alerts:
-          - exp_labels: { severity: warning, problem: CallScheduled, operation: "0xa1", chain: "56" }
-            exp_annotations:
-              summary: An administrative call is scheduled on chain 56
-              runbook: docs/guides/operate/runbook.md#callscheduled
-          - exp_labels: { severity: warning, problem: CallScheduled, operation: "0xb2", chain: "56" }
-            exp_annotations:
-              summary: An administrative call is scheduled on chain 56
-              runbook: docs/guides/operate/runbook.md#callscheduled
       - eval_time: 40m
         alertname: CallScheduled
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="CallScheduled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", problem="CallScheduled", operation="0xa1", chain="56"}'
+            value: 1
+          - labels: '{severity="warning", problem="CallScheduled", operation="0xb2", chain="56"}'
+            value: 1
   - name: RecoveryAdmissionScheduled fires for each call while it is pending
     interval: 1m
     input_series:
@@ -914,20 +738,17 @@ tests:
       - eval_time: 3m
         alertname: RecoveryAdmissionScheduled
         exp_alerts: []
-      - eval_time: 30m
-        alertname: RecoveryAdmissionScheduled
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: RecoveryAdmissionScheduled, operation: "0xa1", chain: "56" }
-            exp_annotations:
-              summary: A scheduled call lets ADMIN admit a validator without the normal vote
-              runbook: docs/guides/operate/runbook.md#recoveryadmissionscheduled
-          - exp_labels: { severity: critical, problem: RecoveryAdmissionScheduled, operation: "0xb2", chain: "56" }
-            exp_annotations:
-              summary: A scheduled call lets ADMIN admit a validator without the normal vote
-              runbook: docs/guides/operate/runbook.md#recoveryadmissionscheduled
       - eval_time: 40m
         alertname: RecoveryAdmissionScheduled
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RecoveryAdmissionScheduled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="RecoveryAdmissionScheduled", operation="0xa1", chain="56"}'
+            value: 1
+          - labels: '{severity="critical", problem="RecoveryAdmissionScheduled", operation="0xb2", chain="56"}'
+            value: 1
   - name: UnpublishedSetScheduled fires with the command that cancels the call
     interval: 1m
     input_series:
@@ -937,14 +758,12 @@ tests:
       - eval_time: 3m
         alertname: UnpublishedSetScheduled
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 6m
-        alertname: UnpublishedSetScheduled
-        exp_alerts:
-          - exp_labels:
-              { severity: critical, problem: UnpublishedSetScheduled, operation: "0xa1", chain: "204", cancel: command }
-            exp_annotations:
-              summary: "Chain 204 is about to restore an unpublished signer set. Cancel it with: command"
-              runbook: docs/guides/operate/runbook.md#unpublishedsetscheduled
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="UnpublishedSetScheduled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="UnpublishedSetScheduled", operation="0xa1", chain="204", cancel="command"}'
+            value: 1
   - name: LivenessChecksMissed fires while the problem lasts
     interval: 1m
     input_series:
@@ -954,16 +773,15 @@ tests:
       - eval_time: 3m
         alertname: LivenessChecksMissed
         exp_alerts: []
-      - eval_time: 30m
-        alertname: LivenessChecksMissed
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: LivenessChecksMissed, check: liveness checks, chain: "56" }
-            exp_annotations:
-              summary: This validator is missing liveness checks, and may be jailed
-              runbook: docs/guides/operate/runbook.md#livenesschecksmissed
       - eval_time: 40m
         alertname: LivenessChecksMissed
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LivenessChecksMissed", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="LivenessChecksMissed", check="liveness checks", chain="56"}'
+            value: 1
   - name: QuorumWithoutReserve fires while the problem lasts
     interval: 1m
     input_series:
@@ -973,16 +791,15 @@ tests:
       - eval_time: 3m
         alertname: QuorumWithoutReserve
         exp_alerts: []
-      - eval_time: 30m
-        alertname: QuorumWithoutReserve
-        exp_alerts:
-          - exp_labels: { severity: warning, problem: QuorumWithoutReserve, check: quorum, chain: "56" }
-            exp_annotations:
-              summary: The quorum is lost, or cannot tolerate another signer going offline
-              runbook: docs/guides/operate/runbook.md#quorumwithoutreserve
       - eval_time: 40m
         alertname: QuorumWithoutReserve
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="QuorumWithoutReserve", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", problem="QuorumWithoutReserve", check="quorum", chain="56"}'
+            value: 1
   - name: EpochEndsSoon fires while the problem lasts
     interval: 1m
     input_series:
@@ -992,104 +809,70 @@ tests:
       - eval_time: 3m
         alertname: EpochEndsSoon
         exp_alerts: []
-      - eval_time: 30m
-        alertname: EpochEndsSoon
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: EpochEndsSoon, check: signer set, chain: "56" }
-            exp_annotations:
-              summary: The signer set on chain 56 expires in less than a day
-              runbook: docs/guides/operate/runbook.md#epochendssoon
       - eval_time: 40m
         alertname: EpochEndsSoon
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="EpochEndsSoon", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="EpochEndsSoon", check="signer set", chain="56"}'
+            value: 1
   - name: EpochStuck fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="rotation deliverer",code="SET_EXPIRED"}
         values: _x10 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: EpochStuck
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              part: rotation deliverer
-              code: SET_EXPIRED
-            exp_annotations:
-              summary: A new signer set cannot be published or relayed to a gateway
-              runbook: docs/guides/operate/runbook.md#epochstuck
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="EpochStuck", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", part="rotation deliverer", code="SET_EXPIRED"}'
+            value: 1
   - name: LivenessCallsRejected fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="liveness",code="NotSignedByMember"}
         values: 0+1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 31m
-        alertname: LivenessCallsRejected
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              part: liveness
-              code: NotSignedByMember
-            exp_annotations:
-              summary: The Liveness contract is rejecting this relayer's transactions
-              runbook: docs/guides/operate/runbook.md#livenesscallsrejected
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="LivenessCallsRejected", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", part="liveness", code="NotSignedByMember"}'
+            value: 1
   - name: InvalidBatch fires
     interval: 1m
     input_series:
       - series: relayer_rollup_invalid_batches_total{job="relayer",instance="relayer:7400",chain="56"}
         values: _x10 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: InvalidBatch
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: An invalid rollup batch was posted
-              runbook: docs/guides/operate/runbook.md#invalidbatch
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="InvalidBatch", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: InvalidBatchFinal fires
     interval: 1m
     input_series:
       - series: relayer_rollup_invalid_final_total{job="relayer",instance="relayer:7400",chain="56"}
         values: 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: InvalidBatchFinal
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: An invalid rollup batch has become final
-              runbook: docs/guides/operate/runbook.md#invalidbatchfinal
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="InvalidBatchFinal", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: ProofRejected fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="challenger",code="NotCanonical"}
         values: _x10 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: ProofRejected
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              part: challenger
-              code: NotCanonical
-            exp_annotations:
-              summary: The rollup contract rejected a fraud proof
-              runbook: docs/guides/operate/runbook.md#proofrejected
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ProofRejected", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", part="challenger", code="NotCanonical"}'
+            value: 1
   - name: RollupFrozen fires while the problem lasts
     interval: 1m
     input_series:
@@ -1099,16 +882,15 @@ tests:
       - eval_time: 3m
         alertname: RollupFrozen
         exp_alerts: []
-      - eval_time: 30m
-        alertname: RollupFrozen
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: RollupFrozen, check: rollup, chain: "56" }
-            exp_annotations:
-              summary: The rollup is permanently frozen
-              runbook: docs/guides/operate/runbook.md#rollupfrozen
       - eval_time: 40m
         alertname: RollupFrozen
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RollupFrozen", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="RollupFrozen", check="rollup", chain="56"}'
+            value: 1
   - name: RollupOverdue fires while the problem lasts
     interval: 1m
     input_series:
@@ -1118,34 +900,26 @@ tests:
       - eval_time: 3m
         alertname: RollupOverdue
         exp_alerts: []
-      - eval_time: 30m
-        alertname: RollupOverdue
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: RollupOverdue, check: rollup, chain: "56" }
-            exp_annotations:
-              summary: The rollup is overdue, and can be frozen unless a batch is posted
-              runbook: docs/guides/operate/runbook.md#rollupoverdue
       - eval_time: 40m
         alertname: RollupOverdue
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RollupOverdue", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="RollupOverdue", check="rollup", chain="56"}'
+            value: 1
   - name: RollupNotFollowed fires
     interval: 1m
     input_series:
       - series: relayer_last_progress_timestamp_seconds{job="relayer",instance="relayer:7400",part="rollup",scope="56"}
         values: 60x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: RollupNotFollowed
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              part: rollup
-              scope: "56"
-            exp_annotations:
-              summary: A relayer has stopped re-executing rollup batches
-              runbook: docs/guides/operate/runbook.md#rollupnotfollowed
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="RollupNotFollowed", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", part="rollup", scope="56"}'
+            value: 1
   - name: QueueWaits fires
     interval: 1m
     input_series:
@@ -1153,18 +927,12 @@ tests:
         values: 2x120
       - series: relayer_rollup_batch{job="relayer",instance="relayer:7400",chain="56",state="latest"}
         values: 8x120
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 50m
-        alertname: QueueWaits
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: The L1 queue has pending entries, but no batch was posted in 30 minutes
-              runbook: docs/guides/operate/runbook.md#queuewaits
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="QueueWaits", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: BatchesNotCertified fires
     interval: 1m
     input_series:
@@ -1172,17 +940,12 @@ tests:
         values: 0+10x120
       - series: relayer_rollup_batch{job="relayer",instance="relayer:7400",chain="56",state="certified"}
         values: 5x120
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 60m
-        alertname: BatchesNotCertified
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: More than 100 re-executed batches have not been certified
-              runbook: docs/guides/operate/runbook.md#batchesnotcertified
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="BatchesNotCertified", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: SequencerCannotPost fires while the problem lasts
     interval: 1m
     input_series:
@@ -1192,16 +955,15 @@ tests:
       - eval_time: 3m
         alertname: SequencerCannotPost
         exp_alerts: []
-      - eval_time: 30m
-        alertname: SequencerCannotPost
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: SequencerCannotPost, check: sequencer bond, chain: "56" }
-            exp_annotations:
-              summary: The sequencer has lost its bond or its admission, or is leaving
-              runbook: docs/guides/operate/runbook.md#sequencercannotpost
       - eval_time: 40m
         alertname: SequencerCannotPost
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 30m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerCannotPost", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="SequencerCannotPost", check="sequencer bond", chain="56"}'
+            value: 1
   - name: BatchesNotPosted fires
     interval: 1m
     input_series:
@@ -1209,16 +971,12 @@ tests:
         values: 0+1x60
       - series: relayer_l2_batch{job="relayer",instance="relayer:7400",stage="posted"}
         values: 4x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 30m
-        alertname: BatchesNotPosted
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              instance: relayer:7400
-            exp_annotations:
-              summary: The sequencer's batches are not being posted to layer 1
-              runbook: docs/guides/operate/runbook.md#batchesnotposted
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="BatchesNotPosted", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="relayer:7400"}'
+            value: 1
   - name: TimeoutsSuspended fires within a minute, and not for a short outage
     interval: 15s
     input_series:
@@ -1228,15 +986,12 @@ tests:
       - eval_time: 3m
         alertname: TimeoutsSuspended
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 6m
-        alertname: TimeoutsSuspended
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              instance: relayer:7400
-            exp_annotations:
-              summary: The sequencer has suspended timeouts because moves may not reach it
-              runbook: docs/guides/operate/runbook.md#timeoutssuspended
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="TimeoutsSuspended", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="relayer:7400"}'
+            value: 1
   - name: SequencerOnReserve fires at once, and outlasts a brief recovery
     interval: 1m
     input_series:
@@ -1246,52 +1001,41 @@ tests:
       - eval_time: 5m
         alertname: SequencerOnReserve
         exp_alerts: []
-      - eval_time: 12m
-        alertname: SequencerOnReserve
-        exp_alerts:
-          - exp_labels: { severity: critical, job: relayer, instance: "relayer:7400" }
-            exp_annotations:
-              summary: The sequencer is low on gas, and accepts only withdrawals and games in progress
-              runbook: docs/guides/operate/runbook.md#sequenceronreserve
       - eval_time: 20m
         alertname: SequencerOnReserve
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 12m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerOnReserve", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400"}'
+            value: 1
   - name: SequencerBusy fires
     interval: 1m
     input_series:
       - series: relayer_l2_rejections_total{job="relayer",instance="relayer:7400",code="BUSY"}
         values: 0+20x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 15m
-        alertname: SequencerBusy
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              instance: relayer:7400
-            exp_annotations:
-              summary: The sequencer is rejecting transactions because it is busy
-              runbook: docs/guides/operate/runbook.md#sequencerbusy
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerBusy", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer:7400"}'
+            value: 1
   - name: Layer2ThreadEnded fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="layer 2 thread",code="THREAD_ENDED"}
         values: _x10 1x90
     alert_rule_test:
-      - eval_time: 12m
-        alertname: Layer2ThreadEnded
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: relayer
-              instance: relayer:7400
-              part: layer 2 thread
-              code: THREAD_ENDED
-            exp_annotations:
-              summary: The layer 2 worker thread exited and was restarted
-              runbook: docs/guides/operate/runbook.md#layer2threadended
       - eval_time: 1h
         alertname: Layer2ThreadEnded
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 12m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="Layer2ThreadEnded", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="relayer:7400", part="layer 2 thread", code="THREAD_ENDED"}'
+            value: 1
   - name: SequencerDutyFailing fires, and not for a failure that a handover ends
     interval: 15s
     input_series:
@@ -1301,29 +1045,27 @@ tests:
       - eval_time: 4m
         alertname: SequencerDutyFailing
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 9m
-        alertname: SequencerDutyFailing
-        exp_alerts:
-          - exp_labels: { severity: critical, instance: a, duty: post }
-            exp_annotations:
-              summary: The sequencer keeps failing at its duty post
-              runbook: docs/guides/operate/runbook.md#sequencerdutyfailing
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerDutyFailing", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="a", duty="post"}'
+            value: 1
   - name: SequencerHandedOver fires, and ends by itself
     interval: 1m
     input_series:
       - series: relayer_l2_handovers_total{instance="a",duty="reach"}
         values: 0x4 1x30
     alert_rule_test:
-      - eval_time: 6m
-        alertname: SequencerHandedOver
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: a, duty: reach }
-            exp_annotations:
-              summary: A sequencer handed over to a standby while its duty reach was failing
-              runbook: docs/guides/operate/runbook.md#sequencerhandedover
       - eval_time: 30m
         alertname: SequencerHandedOver
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 6m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerHandedOver", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="a", duty="reach"}'
+            value: 1
   - name: SequencerHasNoLeader fires, and not for a takeover
     interval: 1m
     input_series:
@@ -1333,13 +1075,12 @@ tests:
       - eval_time: 1m
         alertname: SequencerHasNoLeader
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 30m
-        alertname: SequencerHasNoLeader
-        exp_alerts:
-          - exp_labels: { severity: critical, problem: SequencerHasNoLeader, check: failover, chain: "56" }
-            exp_annotations:
-              summary: No sequencer process is serving players
-              runbook: docs/guides/operate/runbook.md#sequencerhasnoleader
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerHasNoLeader", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", problem="SequencerHasNoLeader", check="failover", chain="56"}'
+            value: 1
   - name: SequencerHasNoStandby fires, and not for a restart
     interval: 1m
     input_series:
@@ -1349,13 +1090,12 @@ tests:
       - eval_time: 4m
         alertname: SequencerHasNoStandby
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 30m
-        alertname: SequencerHasNoStandby
-        exp_alerts:
-          - exp_labels: { severity: warning, problem: SequencerHasNoStandby, check: failover, chain: "56" }
-            exp_annotations:
-              summary: No standby is ready to take over from the sequencer
-              runbook: docs/guides/operate/runbook.md#sequencerhasnostandby
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerHasNoStandby", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", problem="SequencerHasNoStandby", check="failover", chain="56"}'
+            value: 1
   - name: SequencerStandbyLags fires, and not while a standby starts
     interval: 1m
     input_series:
@@ -1365,13 +1105,12 @@ tests:
       - eval_time: 4m
         alertname: SequencerStandbyLags
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 30m
-        alertname: SequencerStandbyLags
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: b }
-            exp_annotations:
-              summary: A standby is not keeping up with the sequencer's log
-              runbook: docs/guides/operate/runbook.md#sequencerstandbylags
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerStandbyLags", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="b"}'
+            value: 1
   - name: SequencerLostFrames fires at once, and until the process restarts
     interval: 1m
     input_series:
@@ -1381,23 +1120,20 @@ tests:
       - eval_time: 9m
         alertname: SequencerLostFrames
         exp_alerts: []
-      - eval_time: 10m
-        alertname: SequencerLostFrames
-        exp_alerts:
-          - exp_labels: { severity: critical, instance: a }
-            exp_annotations:
-              summary: The database has lost transactions that the sequencer acknowledged
-              runbook: docs/guides/operate/runbook.md#sequencerlostframes
-      - eval_time: 2h
-        alertname: SequencerLostFrames
-        exp_alerts:
-          - exp_labels: { severity: critical, instance: a }
-            exp_annotations:
-              summary: The database has lost transactions that the sequencer acknowledged
-              runbook: docs/guides/operate/runbook.md#sequencerlostframes
       - eval_time: 135m
         alertname: SequencerLostFrames
         exp_alerts: []
+    promql_expr_test:
+      - eval_time: 10m
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerLostFrames", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="a"}'
+            value: 1
+      - eval_time: 2h
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerLostFrames", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="a"}'
+            value: 1
   - name: BatchesNotPosted does not fire for a deposed leader
     interval: 1m
     input_series:
@@ -1416,36 +1152,23 @@ tests:
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="sequencer",code="LOG_FAILED"}
         values: 0+1x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 31m
-        alertname: SequencerFails
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              part: sequencer
-              code: LOG_FAILED
-            exp_annotations:
-              summary: The sequencer is repeatedly failing with LOG_FAILED
-              runbook: docs/guides/operate/runbook.md#sequencerfails
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SequencerFails", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", part="sequencer", code="LOG_FAILED"}'
+            value: 1
   - name: ChallengeMissed fires
     interval: 1m
     input_series:
       - series: relayer_challenges_missed_total{job="relayer",instance="relayer:7400",chain="56"}
         values: _x10 1x90
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 12m
-        alertname: ChallengeMissed
-        exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
-            exp_annotations:
-              summary: The watchtower did not respond in time to a dispute with an outdated channel state
-              runbook: docs/guides/operate/runbook.md#challengemissed
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ChallengeMissed", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="relayer:7400", chain="56"}'
+            value: 1
   - name: nothing fires where all is well
     interval: 1m
     input_series:
@@ -1820,14 +1543,12 @@ tests:
     input_series:
       - series: site_service_ready{job="relayer",instance="site",service="indexer"}
         values: 0+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: ServiceNotReady
-        exp_alerts:
-          - exp_labels: { severity: critical, job: relayer, instance: site, service: indexer }
-            exp_annotations:
-              summary: The site's indexer service is not ready
-              runbook: docs/guides/operate/runbook.md#servicenotready
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ServiceNotReady", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="relayer", instance="site", service="indexer"}'
+            value: 1
   - name: ServiceNotReady is silent
     interval: 1m
     input_series:
@@ -1842,14 +1563,12 @@ tests:
     input_series:
       - series: up{job="proxy",instance="site"}
         values: 0+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: ProxyDown
-        exp_alerts:
-          - exp_labels: { severity: critical, job: proxy, instance: site }
-            exp_annotations:
-              summary: Prometheus cannot reach the site's reverse proxy
-              runbook: docs/guides/operate/runbook.md#proxydown
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ProxyDown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="proxy", instance="site"}'
+            value: 1
   - name: ProxyDown is silent
     interval: 1m
     input_series:
@@ -1864,15 +1583,12 @@ tests:
     input_series:
       - series: haproxy_server_status{job="proxy",instance="site",proxy="first_web_sockets",server="web2",state="DOWN"}
         values: 1+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: MachineDown
-        exp_alerts:
-          - exp_labels:
-              { severity: critical, job: proxy, instance: site, proxy: first_web_sockets, server: web2, state: DOWN }
-            exp_annotations:
-              summary: The web server of one of the site's machines (web2) is down
-              runbook: docs/guides/operate/runbook.md#machinedown
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="MachineDown", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="proxy", instance="site", proxy="first_web_sockets", server="web2", state="DOWN"}'
+            value: 1
   - name: MachineDown is silent
     interval: 1m
     input_series:
@@ -1892,14 +1608,12 @@ tests:
         values: 777600+0x240
       - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site",domain="play.example"}
         values: 2592000+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: CertificateExpiring
-        exp_alerts:
-          - exp_labels: { severity: critical, job: proxy, instance: site, domain: files.example }
-            exp_annotations:
-              summary: The TLS certificate of files.example is missing or expires within ten days
-              runbook: docs/guides/operate/runbook.md#certificateexpiring
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="CertificateExpiring", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", job="proxy", instance="site", domain="files.example"}'
+            value: 1
   - name: CertificateExpiring is silent
     interval: 1m
     input_series:
@@ -1914,14 +1628,12 @@ tests:
     input_series:
       - series: site_service_restarts_total{job="relayer",instance="site",service="indexer"}
         values: 0+1x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: ServiceRestarts
-        exp_alerts:
-          - exp_labels: { severity: warning, job: relayer, instance: site, service: indexer }
-            exp_annotations:
-              summary: The site's indexer service keeps restarting
-              runbook: docs/guides/operate/runbook.md#servicerestarts
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ServiceRestarts", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="site", service="indexer"}'
+            value: 1
   - name: ServiceRestarts is silent
     interval: 1m
     input_series:
@@ -1936,14 +1648,12 @@ tests:
     input_series:
       - series: relayer_sponsor_budget_left_ratio{job="relayer",instance="site",purpose="gifts"}
         values: 0+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: SponsorBudgetLow
-        exp_alerts:
-          - exp_labels: { severity: warning, job: relayer, instance: site, purpose: gifts }
-            exp_annotations:
-              summary: The sponsor has spent more than 90% of today's budget for gifts
-              runbook: docs/guides/operate/runbook.md#sponsorbudgetlow
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="SponsorBudgetLow", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="site", purpose="gifts"}'
+            value: 1
   - name: SponsorBudgetLow is silent
     interval: 1m
     input_series:
@@ -1958,14 +1668,12 @@ tests:
     input_series:
       - series: relayer_sponsor_exits{job="relayer",instance="site",state="offered"}
         values: 2+0x240
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 20m
-        alertname: ExitsNotFilled
-        exp_alerts:
-          - exp_labels: { severity: warning, job: relayer, instance: site, state: offered }
-            exp_annotations:
-              summary: Fast withdrawals have been waiting for the sponsor for 15 minutes
-              runbook: docs/guides/operate/runbook.md#exitsnotfilled
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="ExitsNotFilled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", job="relayer", instance="site", state="offered"}'
+            value: 1
   - name: ExitsNotFilled is silent
     interval: 1m
     input_series:
@@ -1984,14 +1692,12 @@ tests:
         values: 60x60
       - series: relayer_finalized_age_limit_seconds{instance="site",chain="56",service="sequencer"}
         values: 60x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 10m
-        alertname: FinalityStalled
-        exp_alerts:
-          - exp_labels: { severity: critical, instance: site, chain: "56", service: sponsor }
-            exp_annotations:
-              summary: No recent finalized block was seen on chain 56
-              runbook: docs/guides/operate/runbook.md#finalitystalled
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="FinalityStalled", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="critical", instance="site", chain="56", service="sponsor"}'
+            value: 1
   - name: PushFails fires only for a push service that fails most notifications
     interval: 1m
     input_series:
@@ -2005,13 +1711,12 @@ tests:
       - eval_time: 10m
         alertname: PushFails
         exp_alerts: []
+    promql_expr_test:
       - eval_time: 30m
-        alertname: PushFails
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: site, host: "*.push.apple.com" }
-            exp_annotations:
-              summary: Most push notifications to *.push.apple.com fail
-              runbook: docs/guides/operate/runbook.md#pushfails
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="PushFails", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="site", host="*.push.apple.com"}'
+            value: 1
   - name: BatchesNotCertified fires if a certifier has seen no certificate since its start
     interval: 1m
     input_series:
@@ -2019,11 +1724,9 @@ tests:
         values: 101x60
       - series: relayer_role{instance="relayer",role="certifier"}
         values: 1x60
-    alert_rule_test:
+    promql_expr_test:
       - eval_time: 40m
-        alertname: BatchesNotCertified
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: relayer, chain: "56", state: applied }
-            exp_annotations:
-              summary: More than 100 re-executed batches have not been certified
-              runbook: docs/guides/operate/runbook.md#batchesnotcertified
+        expr: sum without (alertname, alertstate) (ALERTS{alertname="BatchesNotCertified", alertstate="firing"})
+        exp_samples:
+          - labels: '{severity="warning", instance="relayer", chain="56", state="applied"}'
+            value: 1

@@ -1,5 +1,10 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { BOT_DUTIES } from "./botDuties";
 import { botsSection } from "./botsConfig";
+import { BOTS_ALERTS } from "./declaredAlerts";
+import { BOTS_METRICS } from "./declaredMetrics";
+import { BOTS_ROUTES } from "./declaredRoutes";
 
 export const BOTS = {
   name: "bots",
@@ -14,4 +19,8 @@ export const BOTS = {
       "in a file of its own.",
     sqlite: "bots/bots.sqlite",
   },
+  routes: BOTS_ROUTES,
+  duties: BOT_DUTIES,
+  metrics: [...SERVER_METRICS, BOTS_METRICS],
+  alerts: BOTS_ALERTS,
 } as const satisfies ServiceDeclaration;

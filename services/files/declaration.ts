@@ -1,4 +1,6 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { FILES_ROUTES } from "./declaredRoutes";
 import { filesSection } from "./filesConfig";
 
 export const FILES = {
@@ -11,4 +13,6 @@ export const FILES = {
   store: {
     description: "The files and their catalog, in a folder or in an S3 bucket.",
   },
+  routes: FILES_ROUTES,
+  metrics: SERVER_METRICS,
 } as const satisfies ServiceDeclaration;

@@ -1,4 +1,6 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { IDENTITY_ROUTES } from "./declaredRoutes";
 import { identitySection } from "./identityConfig";
 
 export const IDENTITY = {
@@ -12,4 +14,6 @@ export const IDENTITY = {
     description: "Linked logins, the records of the OpenID provider, and its encrypted secrets.",
     sqlite: "identity/identity.sqlite",
   },
+  routes: IDENTITY_ROUTES,
+  metrics: SERVER_METRICS,
 } as const satisfies ServiceDeclaration;

@@ -1,4 +1,6 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { INDEXER_ROUTES } from "./declaredRoutes";
 import { indexerSection } from "./indexerConfig";
 
 export const INDEXER = {
@@ -15,4 +17,6 @@ export const INDEXER = {
       "are on no chain.",
     sqlite: "indexer/indexer.sqlite",
   },
+  routes: INDEXER_ROUTES,
+  metrics: SERVER_METRICS,
 } as const satisfies ServiceDeclaration;

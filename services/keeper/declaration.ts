@@ -1,4 +1,8 @@
+import { CHECK_METRICS } from "../../runtime/metrics/declared/checks";
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
+import { SIGNER_METRICS } from "../../runtime/metrics/declared/signers";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { KEEPER_ROUTES } from "./declaredRoutes";
 import { keeperSection } from "./keeperConfig";
 
 export const KEEPER = {
@@ -14,4 +18,6 @@ export const KEEPER = {
       "SQLite.",
     sqlite: "keeper/store.sqlite",
   },
+  routes: KEEPER_ROUTES,
+  metrics: [...SERVER_METRICS, CHECK_METRICS, SIGNER_METRICS],
 } as const satisfies ServiceDeclaration;

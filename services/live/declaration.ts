@@ -1,4 +1,8 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { LIVE_ALERTS } from "./declaredAlerts";
+import { LIVE_METRICS } from "./declaredMetrics";
+import { LIVE_ROUTES } from "./declaredRoutes";
 import { liveSection } from "./liveConfig";
 
 export const LIVE = {
@@ -10,4 +14,7 @@ export const LIVE = {
   ready: "/health",
   isUrgent: true,
   stopsFirst: true,
+  routes: LIVE_ROUTES,
+  metrics: [...SERVER_METRICS, LIVE_METRICS],
+  alerts: LIVE_ALERTS,
 } as const satisfies ServiceDeclaration;

@@ -1,4 +1,6 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { NOSTR_ROUTES } from "./declaredRoutes";
 import { nostrSection } from "./nostrConfig";
 
 export const NOSTR = {
@@ -13,4 +15,6 @@ export const NOSTR = {
     description: "Chat messages and other stored events. The key server's key is in a file of its own.",
     sqlite: "nostr/chat.sqlite",
   },
+  routes: NOSTR_ROUTES,
+  metrics: SERVER_METRICS,
 } as const satisfies ServiceDeclaration;

@@ -1,4 +1,8 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { PUSH_ALERTS } from "./declaredAlerts";
+import { PUSH_METRICS } from "./declaredMetrics";
+import { PUSH_ROUTES } from "./declaredRoutes";
 import { pushSection } from "./pushConfig";
 
 export const PUSH = {
@@ -12,4 +16,7 @@ export const PUSH = {
     description: "The players' subscriptions, and the encrypted key that signs notifications.",
     sqlite: "push/push.sqlite",
   },
+  routes: PUSH_ROUTES,
+  metrics: [...SERVER_METRICS, PUSH_METRICS],
+  alerts: PUSH_ALERTS,
 } as const satisfies ServiceDeclaration;

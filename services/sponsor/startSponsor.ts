@@ -186,13 +186,13 @@ async function check({ account }: SponsorDeps, { node }: RollupRunner, onboardin
   if (node.at.head.frozen) {
     throw new Error(
       "the sponsor cannot serve requests, because the rollup is frozen " +
-        `(see RollupFrozen in ${documentLink("docs/guides/operate/runbook.md")})`,
+        `(see RollupFrozen in ${documentLink("ops/prometheus/alerts.yml")})`,
     );
   }
   if (node.fraud !== undefined) {
     throw new Error(
       "the sponsor cannot serve requests, because a posted batch is invalid " +
-        `(see InvalidBatch in ${documentLink("docs/guides/operate/runbook.md")})`,
+        `(see InvalidBatch in ${documentLink("ops/prometheus/alerts.yml")})`,
     );
   }
   const spare = await account.spare(signal);

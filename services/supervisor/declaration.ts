@@ -1,4 +1,9 @@
+import { CHECK_METRICS } from "../../runtime/metrics/declared/checks";
+import { BUILD_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServerDeclaration } from "../site/serviceDeclaration";
+import { SUPERVISOR_ALERTS } from "./declared/alerts";
+import { SITE_METRICS } from "./declared/metrics";
+import { SUPERVISOR_ROUTES } from "./declared/routes";
 import { monitorSection } from "./monitorSettings";
 
 /** The supervisor's section in `site.yaml` is `monitor`. */
@@ -13,4 +18,7 @@ export const SUPERVISOR = {
       "own.",
     sqlite: "launch.sqlite",
   },
+  routes: SUPERVISOR_ROUTES,
+  metrics: [BUILD_METRICS, CHECK_METRICS, SITE_METRICS],
+  alerts: SUPERVISOR_ALERTS,
 } as const satisfies ServerDeclaration;

@@ -1,4 +1,6 @@
+import { SERVER_METRICS } from "../../runtime/metrics/declared/server";
 import type { ServiceDeclaration } from "../site/serviceDeclaration";
+import { WEB_ROUTES } from "./declaredRoutes";
 import { webSection } from "./webConfig";
 
 export const WEB = {
@@ -12,4 +14,6 @@ export const WEB = {
     description: "Invitations and the runs of daily challenges.",
     sqlite: "web/invitations.sqlite",
   },
+  routes: WEB_ROUTES,
+  metrics: SERVER_METRICS,
 } as const satisfies ServiceDeclaration;

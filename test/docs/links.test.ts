@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { expect } from "chai";
-import { anchorOf } from "../../tools/docs/markdown";
+import { ALERTS, anchorOf } from "../../tools/docs/markdown";
 import { FROZEN_SOURCES } from "../released/frozenContracts";
 import { documents, projectFiles } from "./markdown";
 
@@ -14,9 +14,11 @@ function linksOf(text: string): readonly string[] {
   );
 }
 
-function anchorsOf(text: string): readonly string[] {
-  const prose = text.replace(/^```[\s\S]*?^```/gm, "");
-  return Array.from(prose.matchAll(/^#+ (.+)$/gm), ([, heading = ""]) => anchorOf(heading));
+/** Returns the anchors of a page's headings, or those of the alerts in the rule file. */
+async function anchorsOf(path: string): Promise<readonly string[]> {
+  const prose = (await readFile(path, "utf8")).replace(/^```[\s\S]*?^```/gm, "");
+  const headings = prose.matchAll(path === ALERTS.rules ? /- alert: (\w+)$/gm : /^#+ (.+)$/gm);
+  return Array.from(headings, ([, heading = ""]) => anchorOf(heading));
 }
 
 describe("Documentation links", () => {
@@ -26,8 +28,7 @@ describe("Documentation links", () => {
       for (const link of linksOf(await readFile(document, "utf8"))) {
         const [path = "", anchor] = link.split("#");
         const target = path === "" ? document : posix.join(posix.dirname(document), path);
-        const isThere =
-          existsSync(target) && (anchor === undefined || anchorsOf(await readFile(target, "utf8")).includes(anchor));
+        const isThere = existsSync(target) && (anchor === undefined || (await anchorsOf(target)).includes(anchor));
         if (!isThere) broken.push(`${document}: ${link}`);
       }
     }
@@ -45,7 +46,7 @@ describe("Documentation links", () => {
       for (const [citation, path = "", anchor] of text.matchAll(
         /\b(docs\/[\w/-]+\.md|[\w/]*DESIGN\.md)(?:#([\w-]+))?/g,
       )) {
-        const anchors = existsSync(path) ? anchorsOf(await readFile(path, "utf8")) : undefined;
+        const anchors = existsSync(path) ? await anchorsOf(path) : undefined;
         if (anchors === undefined || (anchor !== undefined && !anchors.includes(anchor))) {
           broken.push(`${source}: ${citation}`);
         }

@@ -2,10 +2,10 @@ import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { parse } from "yaml";
 import { PROBLEMS } from "../../relayer/app/checks/stateCheck";
-import { anchorOf } from "../../tools/docs/markdown";
+import { ALERTS, anchorOf } from "../../tools/docs/markdown";
+import { alertRules } from "../../tools/snapshots/alertRules";
 import { problemsOf, servedMetrics } from "./promql";
 
-const DOCUMENT = "docs/guides/operate/runbook.md";
 const SEVERITIES = ["critical", "warning"];
 /** The dead man's switch, which always fires and notifies nobody. */
 const WATCHDOG = "Watchdog";
@@ -14,7 +14,15 @@ interface Rule {
   readonly alert: string;
   readonly expr: string;
   readonly labels: { readonly severity: string };
-  readonly annotations: { readonly summary: string; readonly runbook: string };
+  readonly annotations: { readonly summary: string; readonly description: string; readonly runbook: string };
+}
+
+interface RuleTest {
+  readonly alert_rule_test?: readonly { readonly alertname: string; readonly exp_alerts: readonly unknown[] }[];
+  readonly promql_expr_test?: readonly {
+    readonly expr: string;
+    readonly exp_samples: readonly { readonly labels: string }[];
+  }[];
 }
 
 interface Panel {
@@ -25,11 +33,30 @@ interface Panel {
 }
 
 async function rules(): Promise<readonly Rule[]> {
-  const { groups } = parse(await readFile("ops/prometheus/alerts.yml", "utf8")) as {
+  const { groups } = parse(await readFile(ALERTS.rules, "utf8")) as {
     readonly groups: readonly { readonly rules: readonly Rule[] }[];
   };
   return groups.flatMap((group) => group.rules);
 }
+
+async function ruleTests(): Promise<readonly RuleTest[]> {
+  const { tests } = parse(await readFile("ops/prometheus/alerts.test.yml", "utf8")) as {
+    readonly tests: readonly RuleTest[];
+  };
+  return tests;
+}
+
+/** Returns the labels of each series that the rule tests expect a query to return. */
+function expectedSeries(tests: readonly RuleTest[], query: string): readonly string[] {
+  const cases = tests.flatMap(({ promql_expr_test = [] }) => promql_expr_test);
+  return cases
+    .filter(({ expr }) => expr === query)
+    .flatMap(({ exp_samples }) => exp_samples.map(({ labels }) => labels));
+}
+
+/** The query with which a rule test reads the labels of a firing alert. */
+const firing = (alert: string): string =>
+  `sum without (alertname, alertstate) (ALERTS{alertname="${alert}", alertstate="firing"})`;
 
 async function panels(): Promise<readonly Panel[]> {
   const texts = await Promise.all(
@@ -39,8 +66,12 @@ async function panels(): Promise<readonly Panel[]> {
 }
 
 describe("ops/prometheus/alerts.yml", () => {
+  it("is up to date with the declarations", async () => {
+    expect(await readFile(ALERTS.rules, "utf8"), "Run `npm run snapshot -- alerts`").to.equal(alertRules());
+  });
+
   it("uses only metrics and labels that the project's services export", async () => {
-    const served = await servedMetrics();
+    const served = servedMetrics();
     for (const { alert, expr } of await rules()) expect(problemsOf(expr, served), alert).to.deep.equal([]);
   });
 
@@ -57,41 +88,45 @@ describe("ops/prometheus/alerts.yml", () => {
     for (const comparison of comparisons) expect(comparison).to.contain("service");
   });
 
-  it("gives each alert a unique name, a severity, a summary and a link to its runbook section", async () => {
+  it("gives each alert a unique name, a severity, a summary and a link to its instructions", async () => {
     const all = await rules();
     for (const { alert, labels, annotations } of all) {
       expect(alert === WATCHDOG ? ["none"] : SEVERITIES, alert).to.include(labels.severity);
       expect(annotations.summary, alert).not.to.equal("");
-      expect(annotations.runbook).to.equal(`${DOCUMENT}#${anchorOf(alert)}`);
+      expect(annotations.runbook).to.equal(`${ALERTS.rules}#${anchorOf(alert)}`);
     }
     expect(new Set(all.map(({ alert }) => alert)).size).to.equal(all.length);
   });
 
   it("has for each alert a Prometheus rule test in which it fires and, except for the always-on Watchdog, one in which it does not", async () => {
-    const { tests } = parse(await readFile("ops/prometheus/alerts.test.yml", "utf8")) as {
-      readonly tests: readonly {
-        readonly alert_rule_test: readonly { readonly alertname: string; readonly exp_alerts: readonly unknown[] }[];
-      }[];
-    };
-    const cases = tests.flatMap((test) => test.alert_rule_test);
-    const named = (fires: boolean): ReadonlySet<string> =>
-      new Set(cases.filter(({ exp_alerts }) => exp_alerts.length > 0 === fires).map(({ alertname }) => alertname));
+    const tests = await ruleTests();
     const names = (await rules()).map(({ alert }) => alert);
-    expect([...named(true)]).to.have.members(names);
-    expect([...named(false), WATCHDOG]).to.have.members(names);
+    expect(names.filter((name) => expectedSeries(tests, firing(name)).length === 0)).to.deep.equal([]);
+    const cases = tests.flatMap(({ alert_rule_test = [] }) => alert_rule_test);
+    const silent = cases.filter(({ exp_alerts }) => exp_alerts.length === 0).map(({ alertname }) => alertname);
+    expect([...new Set(silent), WATCHDOG]).to.have.members(names);
   });
 
-  it("has exactly the alerts for which the runbook has a section, in the same order", async () => {
-    const text = await readFile(DOCUMENT, "utf8");
-    const chapter = text.split(/^## /m).find((each) => each.startsWith("Alerts\n")) ?? "";
-    const sections = Array.from(chapter.matchAll(/^### `?(\w+)`?$/gm), ([, name = ""]) => name);
-    expect(sections).to.deep.equal((await rules()).map(({ alert }) => alert));
+  it("fills each summary only with labels and values that the rule tests expect of the firing alert", async () => {
+    const tests = await ruleTests();
+    for (const { alert, expr, annotations } of await rules()) {
+      for (const [, label] of annotations.summary.matchAll(/\$labels\.(\w+)/g)) {
+        for (const series of expectedSeries(tests, firing(alert))) {
+          expect(series, alert).to.match(RegExp(`\\b${label}=`));
+        }
+      }
+      if (annotations.summary.includes("$value")) expect(expectedSeries(tests, expr), alert).not.to.be.empty;
+    }
+  });
+
+  it("has no description with a template or a link to an unknown alert", async () => {
+    for (const { alert, annotations } of await rules()) expect(annotations.description, alert).not.to.match(/\{\{|\(#/);
   });
 });
 
 describe("Grafana dashboards (ops/grafana)", () => {
   it("use only metrics and labels that the project's services export", async () => {
-    const served = await servedMetrics();
+    const served = servedMetrics();
     const all = (await panels()).filter(({ type }) => type !== "row");
     expect(all).not.to.be.empty;
     for (const { title, targets = [] } of all) {

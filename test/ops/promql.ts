@@ -1,36 +1,28 @@
-import { Registry } from "prom-client";
-import { Metrics } from "../../runtime/metrics/metrics";
-import { BotsMetrics } from "../../services/bots/botsMetrics";
-import { LiveMetrics } from "../../services/live/liveMetrics";
-import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
-import { PushMetrics } from "../../services/push/pushMetrics";
-import { SiteMetrics } from "../../services/supervisor/siteMetrics";
+import { Registry, collectDefaultMetrics } from "prom-client";
+import { declaredMetrics } from "../../tools/reference/monitoring";
 
 /** Metrics that Prometheus itself creates. */
 const BUILT_IN: ReadonlySet<string> = new Set(["up", "ALERTS"]);
 /** Labels that every series has here, and the label of histograms. */
 const ALWAYS = ["instance", "job", "service", "le"];
 
-/** Every metric that a relayer or a site serves, with its labels. */
-export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
-  const metrics = new Metrics();
-  metrics.watchProcess();
-  const registry = Registry.merge([
-    metrics.registry,
-    new SiteMetrics().registry,
-    new ProxyMetrics().registry,
-    new PushMetrics().registry,
-    new BotsMetrics().registry,
-    new LiveMetrics().registry,
-  ]);
-  const served = new Map<string, ReadonlySet<string>>();
-  for (const { name, type } of await registry.getMetricsAsJSON()) {
+/** Returns the standard metrics of Node.js. */
+function processMetrics(): readonly { name: string; kind: string; labels: readonly string[] }[] {
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  return registry.getMetricsAsArray().map(({ name, type }) => {
     const { labelNames } = registry.getSingleMetric(name) as unknown as { readonly labelNames: string[] };
-    const labels = new Set([...labelNames, ...ALWAYS]);
-    const names = String(type) === "histogram" ? ["_bucket", "_sum", "_count"].map((end) => `${name}${end}`) : [name];
-    for (const each of names) served.set(each, labels);
+    return { name, kind: String(type), labels: labelNames };
+  });
+}
+
+/** Every metric that a relayer or a site serves, with its labels. */
+export function servedMetrics(): ReadonlyMap<string, ReadonlySet<string>> {
+  const served = new Map<string, ReadonlySet<string>>();
+  for (const { name, kind, labels = [] } of [...declaredMetrics(), ...processMetrics()]) {
+    const names = kind === "histogram" ? ["_bucket", "_sum", "_count"].map((end) => `${name}${end}`) : [name];
+    for (const each of names) served.set(each, new Set([...labels, ...ALWAYS]));
   }
-  metrics.registry.clear();
   return served;
 }
 

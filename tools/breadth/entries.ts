@@ -1,12 +1,10 @@
 import hre from "hardhat";
 import ts from "typescript";
 import { indexerRouteNames } from "../names/readers/indexerRoutes";
+import { isRoute } from "../names/readers/routeText";
 import { isPublic } from "../names/readers/sdk";
 import { serverRouteNames } from "../names/readers/serverRoutes";
 import { Sources } from "../names/sources";
-
-/** Matches the name of a route, but not those of its parameters and fields. */
-const ROUTE = /^\w+ [A-Z]+ [^ [?]+$/;
 
 /** Returns the SDK's exported functions and methods that wait for something. The others make no request. */
 function sdkEntries(sources: Sources): readonly string[] {
@@ -40,5 +38,5 @@ export function productEntries(): readonly string[] {
   const sources = new Sources();
   const tasks = Object.values(hre.tasks).flatMap(({ name, isSubtask }) => (isSubtask ? [] : [name]));
   const routes = [...indexerRouteNames(), ...serverRouteNames(sources)].map(({ text }) => text);
-  return [...tasks, ...sdkEntries(sources), ...routes.filter((text) => ROUTE.test(text))];
+  return [...tasks, ...sdkEntries(sources), ...routes.filter(isRoute)];
 }

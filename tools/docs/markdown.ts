@@ -5,6 +5,12 @@ export const PROJECT_PAGES: Readonly<Record<string, string>> = {
   "SECURITY.md": "docs/project/security.md",
 };
 
+/**
+ * The alerting rules, which every installation has. A link to one of them has the anchor of the alert's name, such as
+ * `#storedown`. On the site, such a link leads to the alert's section of the generated page.
+ */
+export const ALERTS = { rules: "ops/prometheus/alerts.yml", page: "docs/reference/monitoring/alerts.md" } as const;
+
 /** Returns the text of a page's first heading. */
 export const titleOf = (page: string): string => /^# (.+)$/m.exec(page)?.[1]?.replaceAll("`", "") ?? "";
 

@@ -1,3 +1,4 @@
+import { routesPage } from "../reference/programs";
 import { filesIn, readText } from "./repository";
 
 /** Matches the contributors' guides, and the pages that `npm run docs` generates. */
@@ -5,10 +6,11 @@ const LEFT_OUT = /^docs\/(guides\/contribute\/|project\/|reference\/(?!README\.m
 /** The annotated examples that the reference includes. */
 const EXAMPLES = [".env.example", "relayer/config.example.yaml", "services/config.example.yaml"];
 
-/** Returns the text of the handwritten user documentation. */
+/** Returns the text of the handwritten user documentation, and of the page of the declared routes. */
 export function readUserDocuments(): string {
   const pages = filesIn("docs").filter((path) => path.endsWith(".md") && !LEFT_OUT.test(path));
-  return ["README.md", ...pages, ...EXAMPLES].map(readText).join("\n");
+  const handwritten = ["README.md", ...pages, ...EXAMPLES].map(readText);
+  return [...handwritten, routesPage()].join("\n");
 }
 
 /** Returns a test for whether documents contain `words`, other than as a part of a longer name. */

@@ -1,95 +1,69 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import type { Registry } from "prom-client";
-import { parse } from "yaml";
-import { Metrics } from "../../runtime/metrics/metrics";
-import { BotsMetrics } from "../../services/bots/botsMetrics";
-import { LiveMetrics } from "../../services/live/liveMetrics";
-import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
-import { PushMetrics } from "../../services/push/pushMetrics";
-import { SiteMetrics } from "../../services/supervisor/siteMetrics";
-import { code, fenced, pageOf, type Pages } from "../docs/blocks";
+import type { Declaration } from "../../runtime/declaration";
+import type { Alert } from "../../runtime/declared/alerts";
+import type { DeclaredMetric } from "../../runtime/declared/metrics";
+import { DECLARATIONS } from "../../services/supervisor/declarations";
+import { instructionsOf } from "../docs/alertText";
+import { code, fenced, headed, pageOf, type Pages } from "../docs/blocks";
+import { ALERTS } from "../docs/markdown";
 
-interface Alert {
-  readonly alert: string;
-  readonly expr: string;
-  readonly for?: string;
-  readonly labels: { readonly severity: string };
-  readonly annotations: { readonly summary: string; readonly runbook: string };
+const TO_ROOT = "../../../";
+
+const metricsOf = ({ metrics }: Declaration): readonly DeclaredMetric[] => metrics.flatMap((set) => Object.values(set));
+
+/** Returns the metrics of all programs, each once and in alphabetical order. */
+export const declaredMetrics = (): readonly DeclaredMetric[] =>
+  [...new Set(DECLARATIONS.flatMap(metricsOf))].sort((a, b) => a.name.localeCompare(b.name, "en"));
+
+/** Returns the names of the programs that serve a metric. */
+function programsOf(metric: DeclaredMetric): string {
+  const programs = DECLARATIONS.filter((declaration) => metricsOf(declaration).includes(metric));
+  return programs.map(({ name }) => name).join(", ");
 }
 
-interface Metric {
-  readonly name: string;
-  readonly help: string;
-  readonly type: unknown;
-  readonly labelNames?: readonly string[];
+function metricItem({ name, kind, labels = [], description }: DeclaredMetric): string {
+  const labelList = labels.length === 0 ? "" : ` Labels: ${labels.map(code).join(", ")}.`;
+  return `- ${code(name)} (${kind}): ${description}.${labelList}`;
 }
 
-interface MetricSection {
-  readonly title: string;
-  readonly note?: string;
-  readonly registry: Registry;
+function metricsPage(): string {
+  const sections = [...Map.groupBy(declaredMetrics(), programsOf)];
+  return pageOf([
+    "# Metrics",
+    "Relayers and sites serve these Prometheus metrics at `/metrics`, together with the standard metrics of Node.js. " +
+      "Each heading names the programs that serve the metrics below it.",
+    "A site serves the metrics of all its services at one address, and adds a `service` label to each sample. The " +
+      "reverse proxy has its own port, on which it also serves the metrics of HAProxy's built-in exporter.",
+    ...sections.flatMap(([programs, metrics]) => [`## ${programs}`, metrics.map(metricItem).join("\n")]),
+  ]);
 }
 
-/** Returns the registries of all programs, each of which has a section on the page of metrics. */
-export const metricSections = (): readonly MetricSection[] => [
-  {
-    title: "Relayer and services",
-    note: "A site serves the metrics of all its services at one address, and adds a `service` label to each sample.",
-    registry: new Metrics().registry,
-  },
-  { title: "Push service", registry: new PushMetrics().registry },
-  { title: "Bots service", registry: new BotsMetrics().registry },
-  { title: "Referee", registry: new LiveMetrics().registry },
-  { title: "Site supervisor", registry: new SiteMetrics().registry },
-  {
-    title: "Reverse proxy",
-    note: "The reverse proxy serves this metric on its own port, together with those of HAProxy's built-in exporter.",
-    registry: new ProxyMetrics().registry,
-  },
-];
+const pageLink = (text: string, target: string): string =>
+  `[${text}](${target.startsWith("#") ? "" : TO_ROOT}${target})`;
 
-/** Returns a registry's metrics in alphabetical order. */
-export const metricsOf = (registry: Registry): readonly Metric[] =>
-  registry.getMetricsAsArray().sort((a, b) => a.name.localeCompare(b.name, "en"));
-
-/** Reads the alerting rules that operators install. */
-export function readAlerts(root: string): readonly Alert[] {
-  const { groups } = parse(readFileSync(join(root, "ops/prometheus/alerts.yml"), "utf8")) as {
-    readonly groups: readonly { readonly rules: readonly Alert[] }[];
-  };
-  return groups.flatMap(({ rules }) => rules);
+function alertSection(alert: Alert): readonly string[] {
+  const summary = alert.summary.replace(/\{\{ \$(?:labels\.)?(\w+).*?\}\}/g, "`<$1>`");
+  return [
+    `### ${alert.name}`,
+    `${summary}. Severity: ${alert.severity}.`,
+    ...instructionsOf(alert, pageLink),
+    alert.for === undefined ? "It fires as soon as this holds:" : `It fires once this has held for ${code(alert.for)}:`,
+    fenced("text", alert.expression),
+  ];
 }
 
-function metricSection({ title, note, registry }: MetricSection): readonly string[] {
-  const items = metricsOf(registry).map(({ name, help, type, labelNames = [] }) => {
-    const labels = labelNames.length === 0 ? "" : ` Labels: ${labelNames.map(code).join(", ")}.`;
-    return `- ${code(name)} (${String(type)}): ${help}.${labels}`;
-  });
-  return [`## ${title}`, ...(note === undefined ? [] : [note]), items.join("\n")];
+function alertsPage(): string {
+  return pageOf([
+    "# Alerts",
+    `These are the rules in ${pageLink(code(ALERTS.rules), ALERTS.rules)}, by the program that they watch. The ` +
+      "relayer's alerts on processes, chains and the rollup also watch the services of a site. The " +
+      `${pageLink("runbook", "docs/guides/operate/runbook.md")} has the first steps for any alert.`,
+    ...DECLARATIONS.flatMap(({ name, alerts = [] }) => headed(`## ${name}`, alerts.flatMap(alertSection))),
+  ]);
 }
-
-const alertSection = ({ alert, expr, labels, annotations, ...rest }: Alert): readonly string[] => [
-  `## ${alert}`,
-  `${annotations.summary.replace(/\{\{ \$(?:labels\.)?(\w+).*?\}\}/g, "`<$1>`")}. Severity: ${labels.severity}. [How to respond](../../../${annotations.runbook}).`,
-  rest.for === undefined ? "It fires as soon as this holds:" : `It fires once this has held for ${code(rest.for)}:`,
-  fenced("text", expr),
-];
 
 /** Generates the pages of the Prometheus metrics and alerting rules. */
-export function monitoringPages(root: string): Pages {
-  const metrics = pageOf([
-    "# Metrics",
-    "Relayers and sites serve these Prometheus metrics at `/metrics`, together with the standard metrics of Node.js.",
-    ...metricSections().flatMap(metricSection),
+export const monitoringPages = (): Pages =>
+  new Map([
+    ["monitoring/metrics.md", metricsPage()],
+    ["monitoring/alerts.md", alertsPage()],
   ]);
-  const alerts = pageOf([
-    "# Alerts",
-    "These are the rules in [`ops/prometheus/alerts.yml`](../../../ops/prometheus/alerts.yml).",
-    ...readAlerts(root).flatMap(alertSection),
-  ]);
-  return new Map([
-    ["monitoring/metrics.md", metrics],
-    ["monitoring/alerts.md", alerts],
-  ]);
-}

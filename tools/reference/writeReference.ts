@@ -13,6 +13,7 @@ import { contractReference } from "./contracts/pages";
 import { errorsPage } from "./errors";
 import { indexerApiPage } from "./indexerApi";
 import { monitoringPages } from "./monitoring";
+import { dutiesPage, routesPage, storesPage } from "./programs";
 import { resultPages } from "./results";
 import { rolesPage } from "./roles";
 import type { Pages } from "../docs/blocks";
@@ -81,9 +82,16 @@ async function main(): Promise<void> {
       ...(await programPages()),
     ]),
     configuration: configurationPages(ROOT),
-    "http-apis": new Map([["indexer-api.md", indexerApiPage()]]),
+    "http-apis": new Map([
+      ["routes.md", routesPage()],
+      ["indexer-api.md", indexerApiPage()],
+    ]),
+    "stores-and-duties": new Map([
+      ["stores.md", storesPage()],
+      ["duties.md", dutiesPage()],
+    ]),
     errors: new Map([["errors.md", errorsPage()]]),
-    "metrics-and-alerts": monitoringPages(ROOT),
+    "metrics-and-alerts": monitoringPages(),
     "roles-and-constants": new Map([
       ["roles.md", rolesPage()],
       ["constants.md", constantsPage(ROOT, build)],

@@ -7,6 +7,7 @@ import { readArguments } from "../arguments";
 import { runNode } from "../commands";
 import { isProductionSource } from "../contractSources";
 import { snapshotAbi } from "./abiModules";
+import { snapshotAlerts } from "./alertRules";
 import { snapshotAuditPages } from "./auditPages";
 import { snapshotCapacity } from "./capacity";
 import { differences } from "./differences";
@@ -26,6 +27,7 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  * - The SDK's compiled EVM for game rules.
  * - The audit scope, the list of invariants and the test results in `docs/security`.
  * - The token plan in `docs/concepts/economics.md`.
+ * - Prometheus's alerting rules in `ops/prometheus/alerts.yml`.
  * - The gas benchmark results.
  * - The rates and the capacity figures in the documentation.
  * - The coverage and mutation testing results, from which deleted contracts are removed.
@@ -54,6 +56,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   records: snapshotRecords,
   audit: snapshotAuditPages,
   "token-plan": snapshotTokenPlan,
+  alerts: snapshotAlerts,
   gas: snapshotGas,
   capacity: snapshotCapacity,
   vectors: snapshotVectors,

@@ -24,7 +24,7 @@ export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
             state === "frozen",
             "RollupFrozen",
             "layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in " +
-              `${documentLink("docs/guides/operate/runbook.md")}.`,
+              `${documentLink("ops/prometheus/alerts.yml")}.`,
           ),
           ...problemIf(
             state === "overdue",

@@ -4,7 +4,7 @@ import type { CheckMetrics } from "../../../runtime/metrics/checkMetrics";
 import type { ChainConfig } from "../../config/config";
 import type { QuorumReserve } from "../quorumReserve";
 
-/** The states that cost an operator money. Each is also the name of an alert, and of a section in the runbook. */
+/** The states that cost an operator money. Each is also the name of an alert. */
 export const PROBLEMS = [
   "StateUnknown",
   "DiskSpaceLow",

@@ -36,7 +36,7 @@ const FIRST_BLOCK =
   "explorer shows it.";
 const unservedRemedy = (): string =>
   "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
-  `RollupFrozen in ${documentLink("docs/guides/operate/runbook.md")}.`;
+  `RollupFrozen in ${documentLink("ops/prometheus/alerts.yml")}.`;
 
 /**
  * The name of the check that the sequencer's bond is paid. A site pays this bond automatically when it first starts.
@@ -86,7 +86,7 @@ function sequencerFindings(
     find(
       subject,
       "has a sender without code",
-      `See SequencerCannotPost in ${documentLink("docs/guides/operate/runbook.md")}.`,
+      `See SequencerCannotPost in ${documentLink("ops/prometheus/alerts.yml")}.`,
       async () => {
         const address = await addressOf(sender);
         const problem = await codeProblemOf(address);

@@ -5,7 +5,7 @@ import type { RelayerConfig } from "../../config/config";
 import type { ChainAccess } from "../chainAccess";
 import { readKeyRotation } from "../keyRotation";
 
-const seeRunbook = (): string => `see RemoteSignerDown in ${documentLink("docs/guides/operate/runbook.md")}`;
+const seeAlert = (): string => `see RemoteSignerDown in ${documentLink("ops/prometheus/alerts.yml")}`;
 
 /** The parts of a status report that describing the keys reads and extends. */
 interface Report {
@@ -32,7 +32,7 @@ export async function describeKeys({ config, accounts, access, signal, lines, ne
       await key.requireListed(signal);
       lines.push(`${name}: remote key ${key.address} at ${key.location}`);
     } catch (error) {
-      needs.push(`${name}: ${describeError(error)} (${seeRunbook()})`);
+      needs.push(`${name}: ${describeError(error)} (${seeAlert()})`);
     }
   }
   if (signer === undefined) return;

@@ -49,7 +49,7 @@ export async function describeRollup(
     if (progress.invalidBatch !== undefined) {
       needs.push(
         `batch ${progress.invalidBatch} of layer 2 is invalid. See InvalidBatch in ` +
-          `${documentLink("docs/guides/operate/runbook.md")}.`,
+          `${documentLink("ops/prometheus/alerts.yml")}.`,
       );
     }
   }

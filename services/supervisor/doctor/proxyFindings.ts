@@ -60,7 +60,7 @@ export function certificateFindings(
       ...about,
       ok: false,
       detail,
-      remedy: `see ${documentLink("docs/guides/operate/runbook.md#certificateexpiring")}`,
+      remedy: `see CertificateExpiring in ${documentLink("ops/prometheus/alerts.yml")}`,
     };
   });
 }

@@ -7,7 +7,7 @@ import type { Listening } from "../../../runtime/http/listen";
 import { urlOf } from "../../site/serverUrl";
 import { ask } from "../supervise";
 
-const seeRunbook = (): string => `see ${documentLink("docs/guides/operate/runbook.md#timeoutssuspended")}`;
+const seeAlert = (): string => `see TimeoutsSuspended in ${documentLink("ops/prometheus/alerts.yml")}`;
 /** How often the status is read during an outage. A sequencer that has just started needs three probes. */
 const ATTEMPTS = 5;
 const RETRY_MS = 1_000;
@@ -34,7 +34,7 @@ function parse(text: string): TimeoutStatus | undefined {
 
 /** Checks that a running sequencer has not suspended its timeouts. */
 export function timeoutsFinding(status: TimeoutStatus | undefined): Promise<Finding> {
-  return find("sequencer", "times out overdue games", seeRunbook(), async () => {
+  return find("sequencer", "times out overdue games", seeAlert(), async () => {
     const { outage, origin, probeError } = status ?? fail("the sequencer does not respond");
     if (outage === undefined) return origin === undefined ? "yes, without a probe" : `yes, and ${origin} is reachable`;
     if (outage === "standby") return ON_STANDBY;
@@ -48,7 +48,7 @@ export function timeoutsFinding(status: TimeoutStatus | undefined): Promise<Find
  * @param status Undefined if the sequencer is not running. Only the configuration is checked then.
  */
 export function probeFinding(origin: string | undefined, status: TimeoutStatus | undefined): Promise<Finding> {
-  const remedy = `set origin to the address at which players reach the site, and restart the site; ${seeRunbook()}`;
+  const remedy = `set origin to the address at which players reach the site, and restart the site; ${seeAlert()}`;
   return find("sequencer", "reaches its public origin", remedy, async () => {
     if (origin === undefined) {
       return fail(

@@ -119,7 +119,7 @@ describe("The cos-gamenet command", () => {
     const bin = join(project.folder, "node_modules/cos-gamenet/dist/package/bin");
     const code = globSync("*.js", { cwd: bin }).map((file) => readFileSync(join(bin, file), "utf8"));
     const linked = new Set(Array.from(code.join().matchAll(/documentLink\("([^"#]+)/g), ([, path = ""]) => path));
-    expect(linked).to.include.all.keys(".env.example", "docs/guides/operate/runbook.md");
+    expect(linked).to.include.all.keys(".env.example", "ops/prometheus/alerts.yml");
     expect([...linked].filter((path) => !existsSync(join(bin, "../../..", path)))).to.deep.equal([]);
   });
 

@@ -1,16 +1,16 @@
-import { metricSections, metricsOf, readAlerts } from "../../reference/monitoring";
+import { DECLARATIONS } from "../../../services/supervisor/declarations";
+import { declaredMetrics } from "../../reference/monitoring";
 import type { DeclaredName } from "../publicName";
-import { ROOT } from "../repository";
 
-/** Reads the metrics and their labels from the programs' registries. */
+/** Reads the metrics and their labels from the programs' declarations. */
 export function metricNames(): readonly DeclaredName[] {
-  const metrics = metricSections().flatMap(({ registry }) => metricsOf(registry));
-  const names = metrics.flatMap(({ name, labelNames = [] }) => [
+  const names = declaredMetrics().flatMap(({ name, labels = [] }) => [
     name,
-    ...labelNames.map((label) => `${name} ${label}`),
+    ...labels.map((label) => `${name} ${label}`),
   ]);
   return names.map((text) => ({ text }));
 }
 
-/** Reads the alerts from the rules that operators install. */
-export const alertNames = (): readonly DeclaredName[] => readAlerts(ROOT).map(({ alert }) => ({ text: alert }));
+/** Reads the alerts from the programs' declarations. */
+export const alertNames = (): readonly DeclaredName[] =>
+  DECLARATIONS.flatMap(({ alerts = [] }) => alerts.map(({ name }) => ({ text: name })));

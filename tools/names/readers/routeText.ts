@@ -10,6 +10,9 @@ const withoutParameters = (path: string): string => path.replace(/(?<=\/)(:\w+|\
 export const routeText = (server: string, method: string, path: string): string =>
   `${server} ${method.toUpperCase()} ${withoutParameters(path)}`;
 
+/** Returns true for the name of a route, but not for those of its parameters and fields. */
+export const isRoute = (name: string): boolean => /^\w+ [A-Z]+ [^ [?]+$/.test(name);
+
 /**
  * Returns true if documents show a route in a code span. They may leave out the method of a GET route, and a first
  * segment that is the server's name.

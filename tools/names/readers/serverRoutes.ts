@@ -5,8 +5,8 @@ import { stringValues } from "../stringValues";
 import { parametersOf } from "./routeParameters";
 import { routeText, showsRoute } from "./routeText";
 
-// Only the indexer has a table of routes. The other servers add theirs while they start, which takes chains and
-// databases, so their routes are found in the sources.
+// Only the indexer registers its routes from a table. The other servers add theirs while they start, which takes chains
+// and databases, so their routes and parameters are found in the sources.
 
 const METHODS = ["get", "post", "put", "patch", "delete"];
 

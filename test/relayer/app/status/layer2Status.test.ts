@@ -119,7 +119,7 @@ describe("relayer status command: rollup", () => {
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
     expect(all).to.include(`home: sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
     expect(needs(all)).to.include.members([
-      "! batch 1 of layer 2 is invalid. See InvalidBatch in docs/guides/operate/runbook.md.",
+      "! batch 1 of layer 2 is invalid. See InvalidBatch in ops/prometheus/alerts.yml.",
       "! the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.",
     ]);
     expect(needs(all).filter((line) => line.endsWith(payBondCommand()))).to.have.length(1);

@@ -1,0 +1,35 @@
+import { PEER_ROUTES } from "../../relayer/declared/routes";
+import { READINESS_ROUTES, type Routes } from "../../runtime/declared/routes";
+
+/** The sequencer's routes. See docs/specification/sequencer.md#http-api. */
+export const SEQUENCER_ROUTES: Routes = {
+  "GET /rollup": "Returns the rollup's identity and progress.",
+  "POST /rollup/transactions": "Submits signed transactions, and returns a receipt or a rejection for each.",
+  "GET /rollup/transactions/:hash": "Returns a transaction's receipt.",
+  "POST /rollup/loans": "Stores a quota delegation, and returns its `lender`.",
+  "POST /rollup/seats": "Returns a `token` for the seat lane.",
+  "WS /rollup/ws": "Takes transactions and subscriptions, and sends events.",
+  "GET /rollup/ping": "Responds to the sequencer's own probe.",
+  "GET /rollup/leaves/:index": "Returns any leaf, with its encoded `bytes`.",
+  "GET /rollup/accounts/:index": "Returns an account and its first 256 balances.",
+  "GET /rollup/accounts/:index/nonce": "Returns the next nonce to sign with.",
+  "GET /rollup/accounts/:index/sessions": "Returns a page of the indices of an account's sessions.",
+  "GET /rollup/accounts/:index/items": "Returns a page of an account's items and allowances.",
+  "GET /rollup/owners/:address": "Returns a page of an owner's accounts.",
+  "GET /rollup/owners/:address/accounts": "Returns an owner's main accounts, with their balances.",
+  "GET /rollup/owners/:address/loans": "Returns the quota delegations that an owner has given and received.",
+  "GET /rollup/owners/:address/exits": "Returns a page of an owner's withdrawals.",
+  "GET /rollup/keys/:address": "Returns a page of the accounts with this session key.",
+  "GET /rollup/sessions/:index": "Returns a session, with its game and players.",
+  "GET /rollup/games": "Returns all games on layer 2.",
+  "GET /rollup/activity": "Returns the number of players at running tables, by game.",
+  "GET /rollup/markets": "Returns an item's markets, one per asset.",
+  "GET /rollup/offers": "Returns a page of an item's sale offers.",
+  "GET /rollup/proofs/:index": "Returns a leaf's Merkle proof, with its batch.",
+  "GET /rollup/batches/:number": "Returns a batch's status and resulting state.",
+  "GET /rollup/batches/:number/segments/:segment": "Returns one segment of a batch.",
+  "GET /timeouts": "Tells the operator whether timeouts are suspended, why, and which duties are failing.",
+  "GET /role": "Tells the operator whether this process leads, is a standby or is recovering.",
+  ...PEER_ROUTES,
+  ...READINESS_ROUTES,
+};
