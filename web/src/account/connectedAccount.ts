@@ -88,10 +88,11 @@ effect(() => {
     forget();
     remember({ address: getAddress(selected), wallet: id });
   };
-  provider.on?.("accountsChanged", follow);
-  void follow();
+  const onChange = (): void => void follow();
+  provider.on?.("accountsChanged", onChange);
+  onChange();
   return () => {
     isFollowed = false;
-    provider.removeListener?.("accountsChanged", follow);
+    provider.removeListener?.("accountsChanged", onChange);
   };
 });

@@ -15,7 +15,7 @@ const GROUPS: Readonly<Record<DirectoryEntry["group"], string>> = {
 
 /** Lists every part of the site, including the optional applications that the network has. */
 export function AppsPage() {
-  const load = async () => (await Promise.all(shownApps().map(({ directory }) => directory?.() ?? []))).flat();
+  const load = async () => (await Promise.all(shownApps().map(async ({ directory }) => directory?.() ?? []))).flat();
   const query = useCachedQuery("directory", load, { keepsLast: true });
   const entries = [...CORE_ENTRIES, ...(query.value ?? [])];
   return (

@@ -16,7 +16,8 @@ export function ChatButton(props: TableProps) {
   // Chat needs an account, and a guest who signed in during a game would lose the seat.
   if (remembered.value === undefined) return null;
   if (chatNote() !== null) return <Lazy isQuiet load={tableChat} props={props} />;
-  const show = () => showSheet(t("Chat"), (done) => <Lazy load={turningOn} props={{ done }} />).catch(() => undefined);
+  const show = () =>
+    void showSheet(t("Chat"), (done) => <Lazy load={turningOn} props={{ done }} />).catch(() => undefined);
   return (
     <button class="plain table-chat" onClick={show}>
       {t("Chat")}

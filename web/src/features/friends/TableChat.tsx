@@ -81,7 +81,7 @@ export function TableChat({ table, owners }: TableProps) {
     ));
   return (
     <>
-      <button class="plain table-chat" onClick={() => show().catch(ignore)}>
+      <button class="plain table-chat" onClick={() => void show().catch(ignore)}>
         {t("Chat")}
       </button>
       <span aria-live="polite">

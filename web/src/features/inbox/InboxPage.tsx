@@ -33,7 +33,8 @@ function useClaims({ user }: AccountProps) {
 
 function useUnsolicited(account: string) {
   const sources = useInboxSources() ?? [];
-  const read = async () => (await Promise.all(sources.map(([, source]) => source.unsolicited?.(account) ?? []))).flat();
+  const read = async () =>
+    (await Promise.all(sources.map(async ([, source]) => source.unsolicited?.(account) ?? []))).flat();
   const query = useCachedQuery(`unsolicited ${sources.length} ${account}`, read, { topics: [account] });
   return { name: t("The indexer"), ...query };
 }

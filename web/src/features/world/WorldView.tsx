@@ -154,6 +154,6 @@ function VrButton({ town }: { readonly town: Town | undefined }) {
   }, []);
   // Errors are ignored, because a rejection means that the visitor declined the browser's VR prompt.
   return town && isSupported.value ? (
-    <button onClick={() => town.enterVr().catch(() => undefined)}>{t("Enter VR")}</button>
+    <button onClick={() => void town.enterVr().catch(() => undefined)}>{t("Enter VR")}</button>
   ) : null;
 }

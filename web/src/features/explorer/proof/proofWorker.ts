@@ -12,7 +12,7 @@ export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) =>
   const tell = (message: WorkerMessage): void => postMessage(message);
   addEventListener(
     "message",
-    async ({
+    ({
       data: { subject, site, trust, language },
     }: MessageEvent<
       { subject: Subject; language: Parameters<typeof setLanguage> } & Pick<Prover, "site" | "trust">
@@ -22,7 +22,7 @@ export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) =>
         { origin: location.origin, fetcher: (url, init) => fetch(url, init) },
         { site, trust, report: (finding) => tell({ finding }) },
       );
-      tell({ verdict: await prove(prover, subject), trust });
+      void prove(prover, subject).then((verdict) => tell({ verdict, trust }));
     },
   );
 }

@@ -111,7 +111,7 @@ export function Share({ path, text }: { readonly path: string; readonly text: st
   };
   return (
     <>
-      <button aria-live="polite" onClick={() => share().catch(fail)}>
+      <button aria-live="polite" onClick={() => void share().catch(fail)}>
         <Glyph name="share" />
         {outcome.value === "copied" ? t("Copied") : t("Share")}
       </button>

@@ -60,7 +60,7 @@ export function useResignation(table: Table | undefined, view: TableView | undef
     /** The explanation for the result card, if the game ended in another way. */
     note: isLate ? t("The game ended before your resignation took effect.") : undefined,
     button: isOffered.current && isPlaying && !isElsewhere && (
-      <button aria-disabled={isLocked} onClick={() => isLocked || askToResign().then(confirm, () => undefined)}>
+      <button aria-disabled={isLocked} onClick={() => isLocked || void askToResign().then(confirm, () => undefined)}>
         {t("Resign")}
       </button>
     ),

@@ -95,8 +95,12 @@ export async function plansFor(user: ConnectedAccount, shortfall: Shortfall): Pr
   const context = { user, verb, gasPrice, pending: pending.filter(({ holds }) => holds), accounts };
   const [gap, move, purchase] = await Promise.all(
     isLayer2
-      ? [gapOnLayer2(context, shortfall), depositPlan(context, shortfall), undefined]
-      : [gapOnChain(context, shortfall), withdrawalPlan(context, shortfall), purchaseOffer(context, shortfall)],
+      ? [gapOnLayer2(context, shortfall), depositPlan(context, shortfall), Promise.resolve(undefined)]
+      : [
+          Promise.resolve(gapOnChain(context, shortfall)),
+          withdrawalPlan(context, shortfall),
+          purchaseOffer(context, shortfall),
+        ],
   );
   const plans = [purchase?.plan, move].flatMap((plan): Plan[] =>
     plan === undefined ? [] : [{ ...plan, run: (progress) => plan.run(progress).catch(asFundingError) }],

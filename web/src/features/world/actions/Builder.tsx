@@ -41,18 +41,15 @@ export function Builder({ world, onEnd }: BuilderProps) {
     return () => void opening.then(() => draft.value?.close());
   }, []);
   if (problem.value) {
+    const startEmpty = async (): Promise<void> => {
+      draft.value = await Draft.open(world, requireNetwork().id, true);
+      problem.value = undefined;
+    };
     return (
       <section class="panel" aria-label={t("Build")}>
         <Failure problem={problem.value} />
         <button onClick={onEnd}>{t("Later")}</button>
-        <button
-          onClick={async () => {
-            draft.value = await Draft.open(world, requireNetwork().id, true);
-            problem.value = undefined;
-          }}
-        >
-          {t("Start with an empty parcel")}
-        </button>
+        <button onClick={() => void startEmpty()}>{t("Start with an empty parcel")}</button>
       </section>
     );
   }
@@ -115,7 +112,7 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
           }}
         />
         <button onClick={onEnd}>{t("Later")}</button>
-        <button onClick={() => draft.discard().then(onEnd)}>{t("Discard")}</button>
+        <button onClick={() => void draft.discard().then(onEnd)}>{t("Discard")}</button>
       </div>
       <ActionForm look="primary" label={t("Publish")} action={publish} />
     </section>
