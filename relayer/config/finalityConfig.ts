@@ -16,13 +16,20 @@ const blocks = (min: number, max: number): z.ZodInt =>
 export const forksSchema = z
   .array(
     z.strictObject({
-      name: z.string("Expected the name of the fork").min(1, "Expected the name of the fork"),
-      time: activationTime,
-      epochLength: blocks(2, 100_000).optional(),
-      voteInterval: blocks(1, 8).optional(),
+      name: z
+        .string("Expected the name of the fork")
+        .min(1, "Expected the name of the fork")
+        .describe("Name of the fork. It overrides a built-in fork with the same name."),
+      time: activationTime.describe("Activation time, in Unix seconds."),
+      epochLength: blocks(2, 100_000)
+        .optional()
+        .describe("Number of blocks in an epoch. Give it only if the fork changes it."),
+      voteInterval: blocks(1, 8)
+        .optional()
+        .describe("Validators vote once in this many blocks. Give it only if the fork changes it."),
     }),
   )
-  .default([]);
+  .prefault([]);
 
 /**
  * Returns a chain's built-in and configured forks in order of activation. A configured fork overrides the built-in one

@@ -4,16 +4,23 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import type { L2Venue } from "../../sdk/layer2/l2Domain";
 import { portSetting } from "../site/sharedSettings";
 
-/** Schema of the bots service's own settings, documented in `../config.example.yaml`. */
+/** Schema of the bots service's own settings. */
 export const botsSettings = z.strictObject({
   maxSeats: z
     .int("expected a whole number")
     .min(40, "must be at least 40")
     .max(2_000, "must be at most 2000")
-    .default(200),
+    .default(200)
+    .describe(
+      "Number of seats that the bots can hold at once, on all machines together. The players at one IP address " +
+        "can use a quarter of them.",
+    ),
 });
 
-export const botsSection = botsSettings.extend({ port: portSetting }).prefault({});
+export const botsSection = botsSettings
+  .extend({ port: portSetting })
+  .prefault({})
+  .describe("The bots, which play against people at free tables (docs/specification/services/bots.md).");
 
 /** Configuration of the bots service. Its keys control no funds. */
 export interface BotsConfig extends Readonly<z.output<typeof botsSettings>>, Listening {

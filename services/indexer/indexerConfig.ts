@@ -10,16 +10,43 @@ import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { portSetting } from "../site/sharedSettings";
 
-/** Schema of the indexer's own settings, documented in `../config.example.yaml`. */
+/** Schema of the indexer's own settings. */
 export const indexerSettings = z.strictObject({
-  requestsPerSecond: z.number().min(1).default(20),
-  follow: z.boolean("expected true or false").default(true),
-  pollMs: z.int().min(10).max(10_000).default(1_000),
-  replayDays: z.int().min(1).default(8),
-  layer2Days: z.int().min(1).default(30),
+  requestsPerSecond: z
+    .number()
+    .min(1)
+    .default(20)
+    .describe(
+      "Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one " +
+        "IP address can send six times as many requests.",
+    ),
+  follow: z
+    .boolean("expected true or false")
+    .default(true)
+    .describe(
+      "Set this to false to only serve requests from a database that another site's indexer fills. With " +
+        "`machines`, only the first two web machines follow.",
+    ),
+  pollMs: z.int().min(10).max(10_000).default(1_000).describe("Interval between polls of the chains, in milliseconds."),
+  replayDays: z
+    .int()
+    .min(1)
+    .default(8)
+    .describe("Number of days to keep the data that a browser needs to re-execute a batch."),
+  layer2Days: z
+    .int()
+    .min(1)
+    .default(30)
+    .describe(
+      "Number of days to keep layer 2 transactions. Accounts, balances, batches and on-chain events are never " +
+        "deleted.",
+    ),
 });
 
-export const indexerSection = indexerSettings.extend({ port: portSetting }).prefault({});
+export const indexerSection = indexerSettings
+  .extend({ port: portSetting })
+  .prefault({})
+  .describe("The indexer, which stores chain and layer 2 data for the web app and its explorer.");
 
 /**
  * Builds the indexer's configuration for one chain.

@@ -1,11 +1,24 @@
 import * as z from "zod";
 import type { ChainConfig } from "../../relayer/config/config";
+import { keySchema } from "../../relayer/config/keySchema";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
-import { portSetting, senderSetting } from "../site/sharedSettings";
+import { portSetting } from "../site/sharedSettings";
 
-export const keeperSection = z.strictObject({ sender: senderSetting, port: portSetting }).optional();
+export const keeperSection = z
+  .strictObject({
+    sender: keySchema.describe("The keeper's key. Do not use it for anything else, including another site's keeper."),
+    port: portSetting,
+  })
+  .optional()
+  .meta({
+    description:
+      "The keeper, which forwards game revenue, executes scheduled savings payments and passed governance " +
+      "proposals, and submits ballots in secret polls. `site init` creates it, and `site add-keeper` adds it to an " +
+      "existing site.",
+    example: { sender: { keystore: "keys/keeper.json", passwordFile: "keys/keeper.password" } },
+  });
 
 export interface KeeperConfig extends Listening {
   /** The home chain. */

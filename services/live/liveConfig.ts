@@ -2,12 +2,23 @@ import * as z from "zod";
 import type { Listening } from "../../runtime/http/listen";
 import { portSetting } from "../site/sharedSettings";
 
-/** Schema of the referee's own settings, documented in `../config.example.yaml`. */
+/** Schema of the referee's own settings. */
 export const liveSettings = z.strictObject({
-  maxRooms: z.int("expected a whole number").min(1, "must be at least 1").max(500, "must be at most 500").default(150),
+  maxRooms: z
+    .int("expected a whole number")
+    .min(1, "must be at least 1")
+    .max(500, "must be at most 500")
+    .default(150)
+    .describe(
+      "Number of matches that can be unfinished at once on each machine. The referee uses one core, and also " +
+        "refuses new matches while it is overloaded.",
+    ),
 });
 
-export const liveSection = liveSettings.extend({ port: portSetting }).prefault({});
+export const liveSection = liveSettings
+  .extend({ port: portSetting })
+  .prefault({})
+  .describe("The referee of real-time matches (docs/specification/services/live.md).");
 
 /** Configuration of the referee of real-time matches. It has no key and no database. */
 export interface LiveConfig extends Readonly<z.output<typeof liveSettings>>, Listening {

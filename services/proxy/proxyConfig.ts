@@ -11,33 +11,74 @@ export const HAPROXY_CONFIG = resolve(__dirname, "../../ops/haproxy.cfg");
 const port = z.int().min(1).max(65_535);
 
 const frontProxies = z.strictObject({
-  addresses: trustedProxies.refine((ranges) => ranges.length > 0, "list the front proxy's IP addresses or CIDR ranges"),
+  addresses: trustedProxies
+    .refine((ranges) => ranges.length > 0, "list the front proxy's IP addresses or CIDR ranges")
+    .describe("The IP addresses or CIDR ranges from which it connects."),
   header: z
     .string()
     .regex(/^(?!forwarded$)[a-z0-9-]+$/i, "expected a header that contains plain IP addresses, such as X-Forwarded-For")
-    .default("X-Forwarded-For"),
+    .default("X-Forwarded-For")
+    .describe(
+      "The header whose last entry is the visitor's address. It is ignored in requests from any other address.",
+    ),
 });
 
-/** Schema of the reverse proxy's settings, documented in `../config.example.yaml`. */
+/** Schema of the reverse proxy's settings. */
 export const proxySettings = z.strictObject({
-  host: z.union([z.ipv4(), z.ipv6()], "expected an IP address").optional(),
-  httpPort: port.default(80),
-  monitorPort: port.optional(),
-  connections: z.int("expected a whole number").min(DEFAULT_CONNECTIONS).max(500_000).default(DEFAULT_CONNECTIONS),
-  certificate: z.string().min(1).optional(),
-  filesCertificate: z.string().min(1).optional(),
+  host: z.union([z.ipv4(), z.ipv6()], "expected an IP address").optional().meta({
+    description: "IP address to listen on. By default, the proxy listens on all IPv4 and IPv6 addresses.",
+    example: "203.0.113.5",
+  }),
+  httpPort: port.default(80).describe("Port that answers ACME challenges and redirects all other requests to HTTPS."),
+  monitorPort: port.optional().meta({
+    description: "Port of the proxy's /metrics, at `monitor.host`. The default is nine above `web.port`.",
+    example: 7_489,
+  }),
+  connections: z
+    .int("expected a whole number")
+    .min(DEFAULT_CONNECTIONS)
+    .max(500_000)
+    .default(DEFAULT_CONNECTIONS)
+    .describe("Maximum number of connections. The limits on requests and WebSockets to the services grow with it."),
+  certificate: z.string().min(1).optional().meta({
+    description: "PEM file with your own certificate chain and its private key. If it is set, lego is not used.",
+    example: "data/site/proxy/site.pem",
+  }),
+  filesCertificate: z.string().min(1).optional().meta({
+    description: "PEM file with your own certificate for `filesOrigin`. Defaults to `certificate`.",
+    example: "data/site/proxy/files.pem",
+  }),
   acme: z
     .strictObject({
-      email: z.email().optional(),
-      server: z.url().default("https://acme-v02.api.letsencrypt.org/directory"),
-      port: port.default(8_402),
+      email: z
+        .email()
+        .optional()
+        .describe("The contact for the certificate authority. Defaults to hostmaster at the site's domain."),
+      server: z
+        .url()
+        .default("https://acme-v02.api.letsencrypt.org/directory")
+        .describe("URL of the authority's ACME directory."),
+      port: port.default(8_402).describe("Port at which lego listens on 127.0.0.1."),
     })
-    .prefault({}),
-  front: frontProxies.optional(),
-  haproxyConfig: z.string().min(1).optional(),
+    .prefault({})
+    .describe("How lego obtains certificates."),
+  front: frontProxies.optional().meta({
+    description: "A CDN or bot protection in front of the proxy.",
+    example: { addresses: ["198.51.100.0/24", "2001:db8::/32"], header: "X-Forwarded-For" },
+  }),
+  haproxyConfig: z
+    .string()
+    .min(1)
+    .optional()
+    .meta({ description: "Your own copy of ops/haproxy.cfg, for example with other limits.", example: "haproxy.cfg" }),
 });
 
-export const proxySection = proxySettings.prefault({});
+export const proxySection = proxySettings
+  .prefault({})
+  .describe(
+    "The reverse proxy, which the `site proxy` command runs. It serves both origins on the port of `origin`. See " +
+      "docs/guides/operate/reverse-proxy.md.",
+  );
 
 /** How lego obtains a certificate. */
 export interface AcmeConfig {

@@ -4,7 +4,20 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { portSetting } from "../site/sharedSettings";
 import { pushHosts } from "./pushEndpoint";
 
-export const pushSection = z.strictObject({ port: portSetting, hosts: pushHosts }).prefault({});
+export const pushSection = z
+  .strictObject({
+    port: portSetting,
+    hosts: pushHosts.describe(
+      "The browser vendors' push services to which the site may send. `*.` allows all subdomains, and a path that " +
+        "ends in `/` allows only the URLs below it. Your list replaces the default, so keep its entries when you " +
+        "add a host.",
+    ),
+  })
+  .prefault({})
+  .describe(
+    "The push service, which notifies players of their turns and of accepted invitations " +
+      "(docs/specification/services/push.md).",
+  );
 
 /** Configuration of the push service. It contains no key that can spend funds. */
 export interface PushConfig extends Listening {

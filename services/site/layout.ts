@@ -1,20 +1,31 @@
 import * as z from "zod";
+import { keySchema } from "../../relayer/config/keySchema";
 import type { Listening } from "../../runtime/http/listen";
-import { LOOPBACK, senderSetting } from "./sharedSettings";
+import { LOOPBACK } from "./sharedSettings";
 
 export const ROLES = ["proxy", "web", "sequencer"] as const;
 
-/** Schema of `machines`, documented in `../config.example.yaml`. */
+/** Schema of `machines`. */
 export const machinesSchema = z
   .array(
     z.strictObject({
-      address: z.union([z.ipv4(), z.ipv6()], "expected the machine's IP address in your private network"),
-      roles: z.array(z.enum(ROLES, `expected one of ${ROLES.join(", ")}`)).min(1, "must list at least one role"),
-      keeper: z.strictObject({ sender: senderSetting }).optional(),
+      address: z
+        .union([z.ipv4(), z.ipv6()], "expected the machine's IP address in your private network")
+        .describe("The machine's IP address in your private network."),
+      roles: z
+        .array(z.enum(ROLES, `expected one of ${ROLES.join(", ")}`))
+        .min(1, "must list at least one role")
+        .describe(
+          "The role `proxy` faces the internet, `sequencer` runs a sequencer, and `web` runs all other services.",
+        ),
+      keeper: z
+        .strictObject({ sender: keySchema.describe("Key of this machine's keeper, which no other keeper uses.") })
+        .optional()
+        .describe("The first web machines can each have a keeper."),
     }),
   )
   .max(32)
-  .default([]);
+  .prefault([]);
 
 /** One of the machines that run a site together. */
 export type Machine = z.output<typeof machinesSchema>[number];

@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { documentSchema } from "../../relayer/config/configSchema";
 
 export const LOOPBACK = "127.0.0.1";
 /** The default of `web.port`, from which the other default ports are counted. */
@@ -9,8 +8,7 @@ const PORT = "expected a port from 1 to 65535";
 export const portNumber = z.int(PORT).min(1, PORT).max(65_535, PORT);
 
 /** Schema of a server's `port`. Its default follows from the declaration's `portOffset`. */
-export const portSetting = portNumber.optional().describe("Port to listen on.");
+export const portSetting = portNumber.optional().describe("Port to listen on. Its default is counted from `web.port`.");
 export const hostSetting = z.string().min(1).default(LOOPBACK).describe("IP address to listen on.");
 export const label = z.string().min(1).max(40);
 export const postgresSetting = z.string().min(1).optional();
-export const senderSetting = documentSchema.shape.sender.unwrap();

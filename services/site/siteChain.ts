@@ -1,18 +1,47 @@
 import { resolve } from "node:path";
 import * as z from "zod";
 import { chainFrom } from "../../relayer/app/loadConfig";
+import { chainSchema } from "../../relayer/config/chainSchema";
 import type { ChainConfig } from "../../relayer/config/config";
-import { documentSchema, httpUrl, publicHttpUrl } from "../../relayer/config/configSchema";
 import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
+import { httpUrl, publicHttpUrl } from "../../relayer/config/valueSchemas";
 import { addressSetting } from "../../runtime/config/values";
 import { label } from "./sharedSettings";
 
-export const siteChainSchema = documentSchema.shape.chains.element.extend({
-  title: label.optional(),
-  nativeSymbol: label.optional(),
-  walletRpc: publicHttpUrl.optional(),
-  visitorRpcUrl: httpUrl.optional(),
-  lockboxes: z.array(addressSetting).default([]),
+export const siteChainSchema = chainSchema.extend({
+  deployment: chainSchema.shape.deployment.meta({ example: "deploy/deployments/bscTestnet.json" }),
+  rpcUrls: chainSchema.shape.rpcUrls.meta({
+    description:
+      "RPC endpoints of this chain. With only one RPC provider, its outage stops all games, and `doctor` warns. " +
+      "The indexer needs a majority of the providers, so it takes three to keep it running too. That majority " +
+      "must serve eth_getLogs, and at least one provider must serve eth_getProof by block number. " +
+      "docs/guides/deploy/rpc-providers.md lists providers that document both. None of them has been tried on " +
+      "the public testnet.",
+    example: ["https://rpc.one.example", "https://rpc.two.example"],
+  }),
+  title: label.optional().meta({
+    description: "The chain's name, which is passed to users' wallets. BSC and its testnet do not need it.",
+    example: "opBNB",
+  }),
+  nativeSymbol: label.optional().meta({
+    description:
+      "The symbol of the native token, which is passed to users' wallets. BSC and its testnet do not need it.",
+    example: "BNB",
+  }),
+  walletRpc: publicHttpUrl.optional().meta({
+    description: "A public RPC URL, which is passed to users' wallets. BSC and its testnet do not need it.",
+    example: "https://rpc.public.example",
+  }),
+  visitorRpcUrl: httpUrl.optional().meta({
+    description:
+      "RPC endpoint for the calls that visitors cause. Defaults to the last provider in `rpcUrls` that the " +
+      "sequencer can do without. See docs/guides/operate/host-site.md#choose-the-visitors-rpc-provider.",
+    example: "https://rpc.visitors.example",
+  }),
+  lockboxes: z
+    .array(addressSetting)
+    .prefault([])
+    .describe("Addresses of lockboxes to index in addition to those in the deployment file."),
 });
 
 type ChainSettings = z.output<typeof siteChainSchema>;

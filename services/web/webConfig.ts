@@ -11,28 +11,76 @@ import { WEB_PORT, hostSetting, portNumber } from "../site/sharedSettings";
 /** Folder of the built web app, both in a checkout and in a release archive. */
 export const WEB_APP_DIRECTORY = resolve(BUILD_FOLDER, "web");
 
-/** Schema of the web process's own settings, documented in `../config.example.yaml`. */
+/** Schema of the web process's own settings. */
 export const webSettings = z.strictObject({
-  proxies: trustedProxies,
-  appDirectory: z.string().min(1).optional(),
-  callsPerSecond: z.int("expected a whole number").min(3, "must be at least 3").default(20),
+  proxies: trustedProxies.meta({
+    description:
+      "IP addresses or CIDR ranges (such as 172.16.0.0/12) of the reverse proxies in front of the web server. " +
+      "If a proxy is not listed, all of its visitors share the rate limits of one IP address.",
+    example: ["127.0.0.1"],
+  }),
+  appDirectory: z.string().min(1).optional().meta({
+    description: "Directory of the built web app. The default is the web app that comes with this release.",
+    example: "dist/web",
+  }),
+  callsPerSecond: z
+    .int("expected a whole number")
+    .min(3, "must be at least 3")
+    .default(20)
+    .describe(
+      "Maximum number of calls to /rpc per second from one client. Bursts can be 60 times as large. All clients " +
+        "at one IP address can make six times as many calls.",
+    ),
   totalCallsPerSecond: z.int("expected a whole number").min(20, "must be at least 20").default(TOTAL_CALLS_PER_SECOND),
-  sockets: z.int("expected a whole number").min(100, "must be at least 100").optional(),
+  sockets: z
+    .int("expected a whole number")
+    .min(100, "must be at least 100")
+    .optional()
+    .meta({
+      description:
+        "Maximum number of WebSockets for live updates, and again for the lobby, on each machine. The default is " +
+        "2000. If you raise it, raise `proxy.connections` in proportion.",
+      example: 4_000,
+    }),
   passkeyDomain: z
     .string()
     .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "expected a domain in lower case, such as example.com")
-    .optional(),
-  airdrops: z.string().min(1).optional(),
+    .optional()
+    .meta({
+      description:
+        "Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is " +
+        "opened. Set it to example.com if you serve the app at both example.com and www.example.com. Every " +
+        "subdomain can request the players' keys, so you must trust all of them.",
+      example: "example.com",
+    }),
+  airdrops: z
+    .string()
+    .min(1)
+    .optional()
+    .meta({
+      description:
+        "Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn " +
+        "page.",
+      example: "rounds",
+    }),
   tokenDifficulty: z
     .int("expected a whole number")
     .min(1, "must be at least 1")
     .max(50_000, "must be at most 50000")
-    .default(5_000),
+    .default(5_000)
+    .describe(
+      "Average number of attempts that a client needs for the proof of work that buys its client token. Each " +
+        "attempt is 1,000 iterations of PBKDF2.",
+    ),
   tokensPerIp: z
     .int("expected a whole number")
     .min(1, "must be at least 1")
     .max(10_000, "must be at most 10000")
-    .default(200),
+    .default(200)
+    .describe(
+      "Number of client tokens that one IP address can buy per day at `tokenDifficulty`. Further ones are ten " +
+        "times harder.",
+    ),
 });
 
 /**
@@ -43,10 +91,25 @@ export const webSectionFor = (highestOffset: number) =>
   webSettings
     .extend({
       host: hostSetting,
-      port: portNumber.max(65_535 - highestOffset).default(WEB_PORT),
-      totalCallsPerSecond: webSettings.shape.totalCallsPerSecond.unwrap().optional(),
+      port: portNumber
+        .max(65_535 - highestOffset)
+        .default(WEB_PORT)
+        .describe(
+          "Port to listen on. By default, the monitoring server and the other services use the ports that follow it.",
+        ),
+      totalCallsPerSecond: webSettings.shape.totalCallsPerSecond
+        .unwrap()
+        .optional()
+        .meta({
+          description:
+            "Maximum number of RPC calls per second that all services together make for visitors. It defaults to 200, " +
+            "and is at most 20 without a spare RPC provider. See " +
+            "docs/specification/services/web.md#the-visitors-rpc-budget.",
+          example: TOTAL_CALLS_PER_SECOND,
+        }),
     })
-    .prefault({});
+    .prefault({})
+    .describe("The web server, which runs behind the reverse proxy.");
 
 export const webSection = webSectionFor(0);
 

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { expect } from "chai";
 import * as z from "zod";
-import { httpUrl, publicHttpUrl } from "../../relayer/config/configSchema";
+import { httpUrl, publicHttpUrl } from "../../relayer/config/valueSchemas";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { parseSettings } from "../../runtime/config/settings";
 import { proxyFor } from "../../runtime/http/outbound/outboundProxy";

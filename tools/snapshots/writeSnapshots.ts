@@ -28,6 +28,7 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  * - The audit scope, the list of invariants and the test results in `docs/security`.
  * - The token plan in `docs/concepts/economics.md`.
  * - Prometheus's alerting rules in `ops/prometheus/alerts.yml`.
+ * - The example configuration files of the relayer and of a site.
  * - The gas benchmark results.
  * - The rates and the capacity figures in the documentation.
  * - The coverage and mutation testing results, from which deleted contracts are removed.
@@ -57,6 +58,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   audit: snapshotAuditPages,
   "token-plan": snapshotTokenPlan,
   alerts: snapshotAlerts,
+  examples: snapshotExamples,
   gas: snapshotGas,
   capacity: snapshotCapacity,
   vectors: snapshotVectors,
@@ -111,6 +113,14 @@ async function snapshotVectors(check: boolean): Promise<boolean> {
       `cannot write the test vectors, because tools/snapshots/ledgerVectors.ts exited with code ${status}`,
     );
   }
+  return status === 0;
+}
+
+/** Updates or checks the example configuration files, which the reference generates. */
+async function snapshotExamples(check: boolean): Promise<boolean> {
+  const args = ["--import", "tsx", "tools/reference/examples/writeExamples.ts"];
+  const status = await runNode(check ? [...args, "--check"] : args);
+  if (status !== 0 && !check) process.exit(status);
   return status === 0;
 }
 

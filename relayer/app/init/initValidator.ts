@@ -4,7 +4,7 @@ import { BSC_CHAIN_ID, nativeSymbolOf } from "../../../protocol/chains";
 import { parseAddress } from "../../../protocol/input/address";
 import { configError, requireParsed } from "../../../runtime/config/settings";
 import { documentLink, programCommand, taskCommand } from "../../../runtime/hints";
-import { publicHttpUrl } from "../../config/configSchema";
+import { publicHttpUrl } from "../../config/valueSchemas";
 import { keystoreVariables, shown, startStep, taskOptions } from "./commandText";
 import type { InitKey } from "./initKey";
 import type { RelayerInitOptions } from "./initOptions";

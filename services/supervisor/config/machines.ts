@@ -9,7 +9,7 @@ import { ROLES, type Layout, type Machine, type Role } from "../../site/layout";
 import { LOOPBACK } from "../../site/sharedSettings";
 
 /** The default ports of the servers that only a site with several machines has, relative to `web.port`. */
-const OFFSETS = { leader: 12, report: 13 } as const;
+export const MACHINE_PORT_OFFSETS = { leader: 12, report: 13 } as const;
 /** The number of indexers that follow the chains. The others only serve requests from the shared database. */
 const FOLLOWERS = 2;
 
@@ -38,7 +38,7 @@ export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessE
   const { machines, web } = file;
   const own = typeof file.sequencer === "string" ? undefined : file.sequencer;
   const port = own?.port ?? web.port + SEQUENCER.portOffset;
-  const reportPort = web.port + OFFSETS.report;
+  const reportPort = web.port + MACHINE_PORT_OFFSETS.report;
   const livePort = file.live.port ?? web.port + LIVE.portOffset;
   if (machines.length === 0) {
     const sequencer = own && { host: own.host, port };
@@ -76,7 +76,7 @@ export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessE
     referees: webMachines.map((each) => ({ host: each.address, port: livePort })),
     sequencers: sequencerMachines.map((each) => ({ host: each.address, port })),
     sequencer: roles.includes("sequencer") ? { host: address, port } : undefined,
-    leader: findsLeader ? { host: localHost, port: web.port + OFFSETS.leader } : undefined,
+    leader: findsLeader ? { host: localHost, port: web.port + MACHINE_PORT_OFFSETS.leader } : undefined,
     follows: webMachines.slice(0, FOLLOWERS).includes(machine),
     launches: sequencerMachines[0] === machine,
   };

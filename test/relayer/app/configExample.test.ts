@@ -18,7 +18,7 @@ interface JsonSchema {
 
 const read = (path: string): string => readFileSync(join(__dirname, "../../..", path), "utf8");
 
-const text = read("relayer/config.example.yaml");
+const text = read("relayer/config.example.yaml").replaceAll("# e.g. ", "# ");
 const siteText = read("services/config.example.yaml").replaceAll("# e.g. ", "# ");
 /** The specification's example of the sequencer keys that a site does not have. */
 const specText =

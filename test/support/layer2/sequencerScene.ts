@@ -11,7 +11,7 @@ import {
 } from "../../../protocol/layer2/transactions/transactions";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { sequencerOf } from "../../../relayer/app/loadConfig";
-import { sequencerSchema } from "../../../relayer/config/configSchema";
+import { sequencerSchema } from "../../../relayer/config/sequencerSchema";
 import { ROUND_MS } from "../../../relayer/layer2/sequencer/intake/timeouts";
 import type { SubmissionResult } from "../../../relayer/layer2/sequencer/intake/intake";
 import type { Clock } from "../../../runtime/ports";

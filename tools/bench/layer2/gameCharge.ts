@@ -7,7 +7,7 @@ import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { encodePosted, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
 import { RESULT } from "../../../protocol/layer2/transition/result";
-import { sequencerSchema } from "../../../relayer/config/configSchema";
+import { sequencerSchema } from "../../../relayer/config/sequencerSchema";
 import { Assembler } from "../../../relayer/layer2/sequencer/batches/assembler";
 import { hardLimits, workLimits } from "../../../relayer/layer2/sequencer/batches/batchLimits";
 import { Engine } from "../../../relayer/layer2/sequencer/execution/engine";
