@@ -3,7 +3,7 @@ import { LIVE_ACK_DELAY_MS } from "../../protocol/chains";
 import { cleanText } from "../../protocol/input/text";
 import { addressSetting, amountSetting, textSetting } from "../../runtime/config/values";
 import { forksSchema } from "./finalityConfig";
-import { httpUrl, milliseconds, whole } from "./valueSchemas";
+import { httpUrl, milliseconds } from "./valueSchemas";
 
 export const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "Expected 1 to 32 characters from a-z, 0-9 and -");
 

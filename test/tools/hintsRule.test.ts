@@ -23,6 +23,15 @@ describe("hints lint rule", () => {
     }
   });
 
+  it("accepts a document's path in the description of a setting", () => {
+    for (const code of [
+      'port.describe("See " + "docs/README.md.")',
+      'port.meta({ description: "See docs/README.md." })',
+    ]) {
+      expect(reportsOf(code), code).to.deep.equal([]);
+    }
+  });
+
   it("accepts comments, and text that comes from the functions for hints", () => {
     for (const code of [
       "// Run npm start, and see docs/README.md.",

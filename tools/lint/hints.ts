@@ -13,12 +13,24 @@ function isLinked({ parent }: Rule.Node): boolean {
   return parent?.type === "CallExpression" && "name" in parent.callee && parent.callee.name === "documentLink";
 }
 
+/**
+ * True for text in a schema's `.describe()` or `.meta()`. Programs never print it, and the example files that show it
+ * say where its paths lead.
+ */
+function isDescription({ parent }: Rule.Node): boolean {
+  if (parent === null) return false;
+  if (["BinaryExpression", "Property", "ObjectExpression"].includes(parent.type)) return isDescription(parent);
+  if (parent.type !== "CallExpression" || parent.callee.type !== "MemberExpression") return false;
+  const { property } = parent.callee;
+  return "name" in property && ["describe", "meta"].includes(property.name);
+}
+
 /** ESLint rule that reports a command or a document's path in a string, which would be wrong in the npm package. */
 export const hintsRule: Rule.RuleModule = {
   create(context) {
     function check(node: Rule.Node, text: string): void {
       const [, advice] = CHECKOUT_ONLY.find(([pattern]) => pattern.test(text)) ?? [];
-      if (advice === undefined || isLinked(node)) return;
+      if (advice === undefined || isLinked(node) || isDescription(node)) return;
       context.report({ node, message: `${advice}, so that the text fits every installation. See runtime/hints.ts.` });
     }
     return {
