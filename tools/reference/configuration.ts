@@ -1,34 +1,37 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type * as z from "zod";
-import { documentSchema } from "../../relayer/config/configSchema";
+import { RELAYER } from "../../relayer/declaration";
 import { siteSchema } from "../../services/supervisor/config/siteSchema";
-import { inputOf, keyTable } from "./jsonSchema";
 import { code, fenced, pageOf, type Pages } from "../docs/blocks";
-
-const SEQUENCER_NOTE =
-  "The example leaves out the sequencer's keys, because a sequencer normally runs as part of a [site](site.md). To run " +
-  "one in a relayer, see [Sequencer settings](../../specification/relayer.md#sequencer-settings).";
+import { listSettings, type Setting } from "./settings";
 
 function fileBlocks(root: string, path: string, language = "yaml"): readonly string[] {
   return [`Source: [${code(path)}](../../../${path}).`, fenced(language, readFileSync(join(root, path), "utf8"))];
 }
 
-function programPage(root: string, file: string, example: string, schema: z.ZodType, ...notes: string[]): string {
+/** Matches the path of a document in a description, with its anchor. */
+const DOCUMENT = /\bdocs\/[\w/-]+\.md(#[\w-]+)?/g;
+
+function settingItem({ key, type, default: fallback, isRequired, description }: Setting): string {
+  const facts = [type];
+  if (fallback !== undefined) facts.push(`default ${code(JSON.stringify(fallback))}`);
+  else if (isRequired) facts.push("required");
+  const text = description.replaceAll("\n", " ").replace(DOCUMENT, "[$&](../../../$&)");
+  return `- ${code(key)} (${facts.join("; ")}): ${text}`;
+}
+
+function programPage(file: string, example: string, schema: z.ZodType): string {
+  const sections = Map.groupBy(listSettings(schema), ({ key }) => key.split(/[.[]/)[0]);
   return pageOf([
     `# ${file}`,
-    "The annotated example explains what each key does. The table after it is generated from the schema that " +
-      "validates the file, and lists every key with its type and default value.",
-    ...notes,
-    "## Annotated example",
-    ...fileBlocks(root, example),
-    "## All keys",
-    "A key that is marked as required must be present whenever its parent is.",
-    ...keyTable(inputOf(schema)),
+    "This page lists every key of the file. A key that is marked as required must be present whenever its parent is. " +
+      `For a complete file, see [${code(example)}](../../../${example}).`,
+    ...[...sections].flatMap(([name, settings]) => [`## ${name}`, settings.map(settingItem).join("\n")]),
   ]);
 }
 
-/** Generates the pages of the configuration files from their schemas and annotated examples. */
+/** Generates the pages of the configuration files from their schemas, and that of the deployment parameters. */
 export function configurationPages(root: string): Pages {
   const deployment = pageOf([
     "# Deployment parameters",
@@ -40,10 +43,9 @@ export function configurationPages(root: string): Pages {
     "## Environment variables",
     ...fileBlocks(root, ".env.example", "sh"),
   ]);
-  const relayer = programPage(root, "relayer.yaml", "relayer/config.example.yaml", documentSchema, SEQUENCER_NOTE);
   return new Map([
     ["configuration/deployment.md", deployment],
-    ["configuration/relayer.md", relayer],
-    ["configuration/site.md", programPage(root, "site.yaml", "services/config.example.yaml", siteSchema)],
+    ["configuration/relayer.md", programPage("relayer.yaml", "relayer/config.example.yaml", RELAYER.settings)],
+    ["configuration/site.md", programPage("site.yaml", "services/config.example.yaml", siteSchema)],
   ]);
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { cell, code, table } from "../docs/blocks";
+import { code } from "../docs/blocks";
 
 /** The parts of a JSON Schema that the reference shows. */
 export interface JsonSchema {
@@ -54,14 +54,4 @@ export function fieldsOf(parent: JsonSchema, prefix = ""): readonly Field[] {
     }),
   ]);
   return fields.filter(({ path }, index) => fields.findIndex((field) => field.path === path) === index);
-}
-
-/** Formats the keys of a configuration file as a table. */
-export function keyTable(schema: JsonSchema): readonly string[] {
-  const rows = fieldsOf(schema).map(({ path, schema: own, isRequired }) => {
-    const hasDefault = own.default !== undefined && own.properties === undefined;
-    const fallback = hasDefault ? code(JSON.stringify(own.default)) : isRequired ? "Required" : "";
-    return [code(path), cell(typeOf(own)), cell(fallback)];
-  });
-  return table(["Key", "Type", "Default"], rows);
 }
