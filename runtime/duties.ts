@@ -2,18 +2,12 @@
  * The rule for every role that holds a lease: a holder that has been failing at one of its duties for `HAND_OVER_MS`
  * hands over to a ready standby, unless the backoff after the previous handover is still running.
  */
-import { backoffMs } from "../sdk/backoff";
 import type { Clock } from "./ports";
 
 /** Time for which a duty must have been failing before its holder hands over. */
 export const HAND_OVER_MS = 15_000;
 /** Failing time that one millisecond of success cancels. A duty that fails over a third of the time becomes overdue. */
 const RECOVERY_RATE = 0.5;
-
-/** The backoff after the first handover. It doubles with each further one, up to the maximum. */
-const BACKOFF = { firstMs: 30_000, maxMs: 300_000, isExact: true } as const;
-/** Time after the end of a backoff in which another handover continues the series. */
-const RESET_MS = 300_000;
 
 interface Tracked {
   readonly isFailing: boolean;
@@ -58,27 +52,4 @@ export class DutyTracker<Duty extends string> {
     const change = tracked.isFailing ? elapsed : -RECOVERY_RATE * elapsed;
     return Math.max(0, Math.min(HAND_OVER_MS, tracked.failingMs + change));
   }
-}
-
-/** The latest series of handovers of one lease. Store it with the lease, so that all processes apply the same backoff. */
-export interface HandOvers {
-  /** Number of handovers in the series, or 0 if there has never been one. */
-  readonly count: number;
-  /** Milliseconds since the latest handover. */
-  readonly sinceMs: number;
-}
-
-/** Returns the shortest time in milliseconds between handover number `count` of a series and the next one. */
-export const handOverBackoffMs = (count: number): number => (count === 0 ? 0 : backoffMs(count - 1, BACKOFF));
-
-/**
- * Decides whether a holder may hand over now. The backoff exists because an attacker can make every process look
- * unreachable. It never delays the takeover of a lease that has expired.
- * @returns The `count` to store with this handover, or undefined while the backoff is running.
- */
-export function nextHandOver({ count, sinceMs }: HandOvers): number | undefined {
-  const pauseMs = handOverBackoffMs(count);
-  // A negative time means that the clock was set back, which must not extend the backoff.
-  if (sinceMs < 0 || sinceMs >= pauseMs + RESET_MS) return 1;
-  return sinceMs < pauseMs ? undefined : count + 1;
 }

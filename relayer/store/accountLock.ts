@@ -30,10 +30,9 @@ export async function lockAccount(
  * Locks a sending account on behalf of the holder of `lease`.
  * @throws `SENDING_ELSEWHERE` if another process has taken over the lease.
  */
-export async function lockUnder(tx: Transaction<Schema>, lease: SenderLease): Promise<Selectable<Schema["accounts"]>> {
-  const row = await lockAccount(tx, lease);
-  const { holder, term } = row;
-  if (holder === lease.holder && term === lease.term) return row;
+export async function lockUnder(tx: Transaction<Schema>, lease: SenderLease): Promise<void> {
+  const { holder, term } = await lockAccount(tx, lease);
+  if (holder === lease.holder && term === lease.term) return;
   throw new RelayerError("SENDING_ELSEWHERE", "Another process has taken over this account's lease.", {
     retriable: true,
     context: { chainId: lease.chainId, sender: lease.sender, term: lease.term, now: term },

@@ -25,7 +25,7 @@ import { TableDuties, type BotDuty } from "./botDuties";
 import { BotGame } from "./botGame";
 import type { Bot } from "./botKeys";
 import type { BotsConfig } from "./botsConfig";
-import { MAX_GAME_MS, type BotTable, type BotTables } from "./botTables";
+import { MAX_GAME_MS, type BotTable, type BotTables, type OfferedTable } from "./botTables";
 
 /** A seat whose moves are found by searching the rules counts as this many seats, because it needs more CPU time. */
 const SEARCH_WEIGHT = 10;
@@ -135,7 +135,7 @@ export class BotHost {
       const session = await this.apiFor(offer).session({ index: Number(offer.leaf), opening: BigInt(offer.opening) });
       if (session !== undefined) await this.games.forceFetch(Number(session.game.gameId), { context: this.as(offer) });
     };
-    const takeOver = async (offer: BotTable): Promise<void> => {
+    const takeOver = async (offer: OfferedTable): Promise<void> => {
       await orAborted(load(offer), signal);
       const row = await tables.accept(offer);
       if (row === undefined) return;

@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { sql, type Kysely } from "kysely";
 import { configError } from "../../runtime/config/settings";
-import { nextHandOver } from "../../runtime/duties";
 import { HttpError } from "../../runtime/http/httpError";
-import type { Clock } from "../../runtime/ports";
+import { UNIX_CLOCKS, type DatabaseClock } from "../../runtime/lease/databaseClock";
+import { nextHandOver, type HandOvers } from "../../runtime/lease/handOvers";
+import { LeaseTable, type Claim } from "../../runtime/lease/leaseTable";
 import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 import { Mutex } from "../../sdk/mutex";
@@ -18,6 +19,12 @@ export const MAX_GAME_MS = 2 * 3_600_000;
 const TABLES_PER_CLIENT = 3;
 /** The part of all seats that the players at one IP address can hold together. */
 const ADDRESS_SHARE = 1 / 4;
+const LEASE_COLUMNS = {
+  table: "bot_tables",
+  holder: "runner",
+  expiresAt: "lease_until",
+  released: { holder: "", expiresAt: 0n },
+};
 const SAVED: SecretColumn = { table: "bot_tables", key: "opening", column: "saved" };
 
 /** A table at which bots play. */
@@ -43,6 +50,9 @@ export interface BotTable {
   readonly handovers: bigint;
   readonly handed_over_at: bigint;
 }
+
+/** A table that another process offers, with its earlier handovers. */
+export type OfferedTable = BotTable & HandOvers;
 
 export interface BotsDatabase {
   bot_tables: BotTable;
@@ -101,13 +111,19 @@ export async function openBotTables(
 export class BotTables {
   private readonly runner = randomUUID();
   private readonly admissions = new Mutex();
+  private readonly db: Kysely<BotsDatabase>;
+  private readonly clock: DatabaseClock;
+  private readonly leases: LeaseTable<BotTable>;
 
   constructor(
-    private readonly db: Kysely<BotsDatabase>,
+    engine: SqlEngine<BotsDatabase>,
     private readonly maxSeats: number,
-    private readonly clock: Pick<Clock, "now">,
     private readonly box: SecretBox,
-  ) {}
+  ) {
+    this.db = engine.db;
+    this.clock = UNIX_CLOCKS[engine.kind];
+    this.leases = new LeaseTable({ ...LEASE_COLUMNS, clock: this.clock });
+  }
 
   /**
    * Adds a table, and leases it to this process. Returns undefined if it was added before.
@@ -127,10 +143,11 @@ export class BotTables {
         throw new HttpError(503, "BOTS_BUSY", "All bots are busy. Try again in a minute.");
       }
       const saved = this.box.encrypt(nameOf(SAVED), "{}");
-      const fresh = { ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved, handovers: 0n, handed_over_at: 0n };
+      const lease = { runner: this.runner, lease_until: this.clock.after(LEASE_MS), is_offered: 0n };
+      const fresh = { ends_at: this.clock.after(MAX_GAME_MS), saved, handovers: 0n, handed_over_at: 0n };
       return this.db
         .insertInto("bot_tables")
-        .values({ ...table, ...this.lease(), ...fresh })
+        .values({ ...table, ...lease, ...fresh })
         .onConflict((conflict) => conflict.doNothing())
         .returningAll()
         .executeTakeFirst();
@@ -142,41 +159,32 @@ export class BotTables {
    * @param failing The tables that this process offers to the others. It keeps each of them until one is taken.
    */
   async claim(failing: readonly string[] = []): Promise<readonly BotTable[]> {
-    const now = BigInt(this.clock.now());
-    await this.db.deleteFrom("bot_tables").where("ends_at", "<=", now).execute();
-    const isOffered =
-      failing.length === 0 ? 0n : sql<bigint>`case when opening in (${sql.join(failing)}) then 1 else 0 end`;
-    return this.db
-      .updateTable("bot_tables")
-      .set({ ...this.lease(), is_offered: isOffered })
-      .where((where) => where("runner", "=", this.runner).or("lease_until", "<=", now))
-      .returningAll()
-      .execute();
+    await this.db.deleteFrom("bot_tables").where("ends_at", "<=", this.clock.now).execute();
+    const isOffered = failing.length === 0 ? 0n : sql`case when opening in (${sql.join(failing)}) then 1 else 0 end`;
+    const { rows } = await this.leases.take(this.onAllTables, LEASE_MS, { is_offered: isOffered }).execute(this.db);
+    return rows;
   }
 
   /** Returns the tables that other processes offer, except those whose previous handover was too recent. */
-  async offered(): Promise<readonly BotTable[]> {
-    const offers = this.db.selectFrom("bot_tables").selectAll().where("is_offered", "=", 1n);
-    const rows = await offers.where("runner", "!=", this.runner).execute();
-    return rows.filter((row) => this.nextHandOver(row) !== undefined);
+  async offered(): Promise<readonly OfferedTable[]> {
+    const { rows } = await sql<OfferedTable>`select *, ${this.leases.handOvers} from bot_tables
+      where is_offered = 1 and runner <> ${this.runner}`.execute(this.db);
+    return rows.filter((row) => nextHandOver(row) !== undefined);
   }
 
   /** Takes over an offered table. Returns undefined if the offer was withdrawn, or another process was faster. */
-  async accept(offer: BotTable): Promise<BotTable | undefined> {
-    const count = this.nextHandOver(offer);
+  async accept(offer: OfferedTable): Promise<BotTable | undefined> {
+    const count = nextHandOver(offer);
     if (count === undefined) return undefined;
-    const { opening, runner, handed_over_at } = offer;
-    return this.db
-      .updateTable("bot_tables")
-      .set({ ...this.lease(), handovers: BigInt(count), handed_over_at: BigInt(this.clock.now()) })
-      .where((where) => where.and({ opening, runner, handed_over_at, is_offered: 1n }))
-      .returningAll()
-      .executeTakeFirst();
+    const isUnchanged = sql`opening = ${offer.opening} and handed_over_at = ${offer.handed_over_at} and is_offered = 1`;
+    const claim = { rows: isUnchanged, holder: offer.runner };
+    const handOver = this.leases.handOver(claim, this.runner, BigInt(count), LEASE_MS, { is_offered: 0n });
+    return (await handOver.execute(this.db)).rows[0];
   }
 
   /** Ends this process's leases, so that the next process continues its games at once. */
   async release(): Promise<void> {
-    await this.db.updateTable("bot_tables").set({ lease_until: 0n }).where("runner", "=", this.runner).execute();
+    await this.leases.release(this.onAllTables).execute(this.db);
   }
 
   async remove(opening: string): Promise<void> {
@@ -201,18 +209,14 @@ export class BotTables {
         const next = { ...saved, [name]: value };
         const encrypted = this.box.encrypt(nameOf(SAVED), JSON.stringify(next));
         const update = this.db.updateTable("bot_tables").set({ saved: encrypted });
-        const own = update.where((where) => where.and({ opening, runner: this.runner }));
+        const own = update.where(this.leases.isHeld({ rows: sql`opening = ${opening}`, holder: this.runner }));
         await own.returning("opening").executeTakeFirstOrThrow();
         saved = next;
       });
     return { get: async (name) => saved[name], put, remove: (name) => put(name) };
   }
 
-  private nextHandOver({ handovers, handed_over_at }: BotTable): number | undefined {
-    return nextHandOver({ count: Number(handovers), sinceMs: this.clock.now() - Number(handed_over_at) });
-  }
-
-  private lease(): Pick<BotTable, "runner" | "lease_until" | "is_offered"> {
-    return { runner: this.runner, lease_until: BigInt(this.clock.now() + LEASE_MS), is_offered: 0n };
+  private get onAllTables(): Claim {
+    return { rows: sql`true`, holder: this.runner };
   }
 }

@@ -37,7 +37,7 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
   const bots = new Map(loadBots(config).map((bot) => [bot.owner, bot]));
   const box = new SecretBox(config.secretsKeyFile);
   const engine = openEngine<BotsDatabase>(config.store, (error) => log.warn({ error }, "store connection failed"));
-  const host = new BotHost({ config, bots, tables: new BotTables(engine.db, config.maxSeats, clock, box), clock, log });
+  const host = new BotHost({ config, bots, tables: new BotTables(engine, config.maxSeats, box), clock, log });
   const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
   const { registry, dutyFailing } = new BotsMetrics();
   const countFailures = (): void => {

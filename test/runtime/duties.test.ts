@@ -1,5 +1,6 @@
 import { expect } from "chai";
-import { DutyTracker, handOverBackoffMs, nextHandOver } from "../../runtime/duties";
+import { DutyTracker } from "../../runtime/duties";
+import { handOverBackoffMs, nextHandOver } from "../../runtime/lease/handOvers";
 
 describe("DutyTracker", () => {
   /** Records one result a second for ten minutes, and returns the first second in which the duty is overdue. */

@@ -1,5 +1,7 @@
-import { sql, type Kysely, type RawBuilder, type Transaction } from "kysely";
-import { nextHandOver } from "../../../runtime/duties";
+import { sql, type Kysely, type Selectable } from "kysely";
+import { UNIX_CLOCKS, type DatabaseClock } from "../../../runtime/lease/databaseClock";
+import { nextHandOver, type HandOvers } from "../../../runtime/lease/handOvers";
+import { LeaseTable, type Claim } from "../../../runtime/lease/leaseTable";
 import type { LeaseClaimant, SenderLease, SenderLeases, SenderStatus } from "../../../runtime/txManager/senderLease";
 import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
 import { atomically } from "../atomically";
@@ -7,60 +9,47 @@ import type { Schema, StoreEngine } from "../schema";
 import { TransactionRepository } from "./transactionRepository";
 import { lockAccount, lockUnder, senderOf } from "../accountLock";
 
-/** SQL expressions for the database's current time in Unix milliseconds. All processes share this clock. */
-const CLOCK: Readonly<Record<StoreEngine["kind"], RawBuilder<bigint>>> = {
-  postgres: sql<bigint>`(extract(epoch from clock_timestamp()) * 1000)::bigint`,
-  sqlite: sql<bigint>`cast((julianday('now') - 2440587.5) * 86400000 as integer)`,
-};
-
-const of = (db: Kysely<Schema>, { chainId, sender, holder, term }: SenderLease) =>
-  db
-    .updateTable("accounts")
-    .where("chain_id", "=", chainId)
-    .where("sender", "=", senderOf({ chainId, sender }))
-    .where("holder", "=", holder)
-    .where("term", "=", term);
+const claimOf = ({ chainId, sender, holder, term }: TransactionAccount & Omit<Claim, "rows">): Claim => ({
+  rows: sql`chain_id = ${chainId} and sender = ${senderOf({ chainId, sender })}`,
+  holder,
+  ...(term !== undefined && { term }),
+});
 
 /** Manages leases on sending accounts, so that only one process at a time sends transactions from each account. */
 export class LeaseRepository implements SenderLeases {
+  private readonly clock: DatabaseClock;
+  private readonly leases: LeaseTable<Selectable<Schema["accounts"]>>;
+
   constructor(
     private readonly db: Kysely<Schema>,
-    private readonly engine: StoreEngine["kind"],
-  ) {}
+    engine: StoreEngine["kind"],
+  ) {
+    this.clock = UNIX_CLOCKS[engine];
+    const columns = { table: "accounts", holder: "holder", expiresAt: "expires_at" };
+    this.leases = new LeaseTable({ ...columns, clock: this.clock, newTermPer: "take" });
+  }
 
   async take(
     account: TransactionAccount,
     { holder, roles }: LeaseClaimant,
     { milliseconds, overrule }: { readonly milliseconds: number; readonly overrule: boolean },
   ): Promise<SenderLease | { readonly heldBy: string }> {
+    const { chainId, sender } = account;
+    const taking = this.leases.take(claimOf({ chainId, sender, holder }), milliseconds, { roles }, overrule);
     return atomically(this.db, async (tx) => {
-      const row = await lockAccount(tx, account);
-      const now = await this.now(tx);
-      const left = (row.expires_at ?? 0n) - now;
-      // More time left than a full lease means that the database clock was set back, so the lease is treated as
-      // expired. The former holder is then rejected because its term is outdated.
-      const isOver = left <= 0n || left > BigInt(milliseconds);
-      const isFree = row.holder === null || row.holder === holder || isOver;
-      if (!isFree && !overrule) return { heldBy: row.roles ?? "" };
-      const term = row.term + 1n;
-      await tx
-        .updateTable("accounts")
-        .set({ holder, term, roles, expires_at: now + BigInt(milliseconds) })
-        .where("chain_id", "=", account.chainId)
-        .where("sender", "=", senderOf(account))
-        .execute();
-      return { ...account, holder, term };
+      const before = await lockAccount(tx, account);
+      const [taken] = (await taking.execute(tx)).rows;
+      return taken === undefined ? { heldBy: before.roles ?? "" } : { ...account, holder, term: taken.term };
     });
   }
 
   async renew(lease: SenderLease, milliseconds: number): Promise<boolean> {
-    const until = sql<bigint>`${CLOCK[this.engine]} + ${BigInt(milliseconds)}`;
-    const renewed = await of(this.db, lease).set({ expires_at: until }).executeTakeFirst();
-    return renewed.numUpdatedRows > 0n;
+    const { rows } = await this.leases.renew(claimOf(lease), milliseconds).execute(this.db);
+    return rows.length > 0;
   }
 
   async release(lease: SenderLease): Promise<void> {
-    await of(this.db, lease).set({ holder: null, expires_at: null, roles: null }).execute();
+    await this.leases.release(claimOf(lease), { roles: null }).execute(this.db);
   }
 
   async announce(
@@ -68,14 +57,13 @@ export class LeaseRepository implements SenderLeases {
     { holder, roles, failing, block, handOvers }: SenderStatus,
     milliseconds: number,
   ): Promise<readonly SenderStatus[]> {
-    const now = CLOCK[this.engine];
+    const { now } = this.clock;
     const key = { chain_id: account.chainId, sender: senderOf(account) };
-    const until = sql<bigint>`${now} + ${BigInt(milliseconds)}`;
     const status = {
       failing: failing.join(" "),
       block: block ?? null,
       handovers: BigInt(handOvers),
-      expires_at: until,
+      expires_at: this.clock.after(milliseconds),
     };
     await this.db
       .insertInto("sender_statuses")
@@ -108,15 +96,14 @@ export class LeaseRepository implements SenderLeases {
   }
 
   async handOver(lease: SenderLease, successor: string, milliseconds: number): Promise<boolean> {
+    const { leases } = this;
+    const claim = claimOf(lease);
     return atomically(this.db, async (tx) => {
-      const row = await lockUnder(tx, lease);
-      const now = await this.now(tx);
-      const count = nextHandOver({ count: Number(row.handovers), sinceMs: Number(now - row.handed_over_at) });
+      await lockUnder(tx, lease);
+      const { rows } = await sql<HandOvers>`select ${leases.handOvers} from accounts where ${claim.rows}`.execute(tx);
+      const count = rows[0] && nextHandOver(rows[0]);
       if (count === undefined) return false;
-      const reserved = { holder: successor, expires_at: now + BigInt(milliseconds) };
-      await of(tx, lease)
-        .set({ ...reserved, handovers: BigInt(count), handed_over_at: now })
-        .execute();
+      await leases.handOver(claim, successor, BigInt(count), milliseconds).execute(tx);
       return true;
     });
   }
@@ -131,13 +118,8 @@ export class LeaseRepository implements SenderLeases {
       .selectFrom("accounts")
       .select("roles")
       .where("chain_id", "=", chainId)
-      .where("expires_at", ">", sql<bigint>`${CLOCK[this.engine]} - ${BigInt(graceMs)}`)
+      .where("expires_at", ">", this.clock.after(-graceMs))
       .execute();
     return rows.some(({ roles }) => roles?.split(" ").includes(role));
-  }
-
-  private async now(tx: Transaction<Schema>): Promise<bigint> {
-    const { rows } = await sql<{ readonly now: bigint }>`select ${CLOCK[this.engine]} as now`.execute(tx);
-    return (rows[0] as { readonly now: bigint }).now;
   }
 }

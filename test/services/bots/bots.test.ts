@@ -2,9 +2,10 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { getBytes } from "ethers";
+import { sql } from "kysely";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { BOTS_PATH, botsOf, hasBots } from "../../../protocol/api/bots";
-import { handOverBackoffMs } from "../../../runtime/duties";
+import { handOverBackoffMs } from "../../../runtime/lease/handOvers";
 import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
@@ -184,8 +185,11 @@ describe("BotTables on PostgreSQL", () => {
   let server: LocalPostgres;
   let engine: SqlEngine<BotsDatabase>;
   let box: SecretBox;
-  let time = 0;
-  const newProcess = () => new BotTables(engine.db, 40, { now: () => time }, box);
+  const newProcess = () => new BotTables(engine, 40, box);
+  /** Moves the stored times back, because the database's clock cannot be advanced. */
+  const pass = (ms: number) =>
+    sql`update bot_tables set lease_until = lease_until - ${ms}, handed_over_at = handed_over_at - ${ms},
+      ends_at = ends_at - ${ms}`.execute(engine.db);
   const tableOf = (opening: number, address = `${opening}`, weight = 1n) => ({
     opening: `${opening}`,
     leaf: 1n,
@@ -211,7 +215,7 @@ describe("BotTables on PostgreSQL", () => {
     const store = await old.storeOf("1");
     await store.put("seat", "secret");
     expect([await others[0].add(tableOf(1)), await others[0].claim()]).to.deep.equal([undefined, []]);
-    time += LEASE_MS;
+    await pass(LEASE_MS);
     expect((await Promise.all(others.map((each) => each.claim()))).flat()).to.have.lengthOf(1);
     expect(await store.put("seat", "another secret").catch(() => "failed")).to.equal("failed");
     expect([await (await others[0].storeOf("1")).get("seat"), await old.claim()]).to.deep.equal(["secret", []]);
@@ -234,9 +238,9 @@ describe("BotTables on PostgreSQL", () => {
     expect((await old.claim(["1"])).map(({ opening }) => opening)).to.deep.equal(["2"]);
 
     await winners[0]!.claim(["1"]);
-    time += handOverBackoffMs(1) - 1;
+    await pass(handOverBackoffMs(1) / 2);
     expect(await old.offered()).to.deep.equal([]);
-    time += 1;
+    await pass(handOverBackoffMs(1) / 2);
     expect(await old.offered()).to.have.lengthOf(1);
   });
 
@@ -244,7 +248,7 @@ describe("BotTables on PostgreSQL", () => {
     withScene(ticTacToeRules, 1_000n, async (scene) => {
       const link = await TcpProxy.start(() => Number(new URL(scene.baseUrl).port));
       const store = { postgres: await server.createDatabase("two_services") };
-      // Leases never expire on this clock, so only a handover can move the game.
+      // On this clock, a lease is renewed long before it expires, so only a handover can move the game.
       const clock: Clock = {
         now: () => 1_000_000,
         monotonic: () => 20 * systemClock.monotonic(),
@@ -283,7 +287,7 @@ describe("BotTables on PostgreSQL", () => {
     expect(await codeOf(newProcess().add(tableOf(2, "school")))).to.equal("BOTS_BUSY");
     for (const opening of [3, 4, 5]) await newProcess().add(tableOf(opening, undefined, 10n));
     expect(await codeOf(newProcess().add(tableOf(6)))).to.equal("BOTS_BUSY");
-    time += MAX_GAME_MS;
+    await pass(MAX_GAME_MS);
     expect([await newProcess().claim(), await codeOf(newProcess().add(tableOf(6)))]).to.deep.equal([[], "done"]);
   });
 

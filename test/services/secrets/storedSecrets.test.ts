@@ -5,7 +5,6 @@ import { sql } from "kysely";
 import { migrate, type StoreSchema } from "../../../runtime/sql/migrate";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine, StoreLocation } from "../../../runtime/sql/sqlEngine";
-import { systemClock } from "../../../runtime/systemClock";
 import { BOTS_SCHEMA, BotTables, openBotTables, type BotsDatabase } from "../../../services/bots/botTables";
 import { IDENTITY_SCHEMA, type IdentityTables } from "../../../services/identity/records";
 import { openSecrets } from "../../../services/identity/secrets";
@@ -130,7 +129,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
       await openBotTables(engine, "0xb0", "bots.key", box);
       expect(await dump(engine, "bot_tables")).not.to.contain("old roll");
-      const tables = new BotTables(engine.db, 40, systemClock, box);
+      const tables = new BotTables(engine, 40, box);
       await tables.claim();
       await (await tables.storeOf("7")).put("next", "new roll");
       const store = await tables.storeOf("7");

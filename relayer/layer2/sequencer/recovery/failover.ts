@@ -1,6 +1,7 @@
 import { repeat } from "../../../../runtime/async/loop";
-import { DutyTracker, handOverBackoffMs, nextHandOver } from "../../../../runtime/duties";
+import { DutyTracker } from "../../../../runtime/duties";
 import { isRetriable } from "../../../../runtime/errors";
+import { handOverBackoffMs, nextHandOver } from "../../../../runtime/lease/handOvers";
 import type { Clock } from "../../../../runtime/ports";
 import { DUTY_NAMES, failingDuties, type Duty, type Failures } from "../duties";
 import type { EmitSequencer } from "../sequencerEvents";

@@ -1,4 +1,4 @@
-import type { HandOvers } from "../../../../runtime/duties";
+import type { HandOvers } from "../../../../runtime/lease/handOvers";
 import type { LoanStore } from "./loanStore";
 
 /** Identifies a rollup in a log. `rollup` is the contract's address, in lowercase. */

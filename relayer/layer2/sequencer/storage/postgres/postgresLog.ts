@@ -3,7 +3,7 @@ import { RelayerError } from "../../../../../runtime/errors";
 import { requireKnownFormat } from "../../../../../runtime/version";
 import { FRAME_FORMAT, encodeFrame, readFrame } from "../logFrame";
 import type { Checkpoint, FinishLog, LogSection, SequencerLog } from "../logPort";
-import type { Lease } from "./lease";
+import type { LogClaim } from "./logClaim";
 import { PAGE_FRAMES, READ, UNREFERENCED, WRITE } from "./statements";
 
 /** Identifies a frame, and with it all frames before it, because a term never writes a position twice. */
@@ -42,11 +42,11 @@ export class PostgresLog implements SequencerLog {
   /** Uploads and deletions, which run in the background one at a time. */
   private chores: Promise<void> = Promise.resolve();
 
-  constructor(private readonly lease: Lease) {}
+  constructor(private readonly claim: LogClaim) {}
 
   /** Reads the list of checkpoints. Resolves to undefined if there is no log yet. */
   async open(): Promise<this | undefined> {
-    const rows = await this.lease.query<{ position: string; term: number; batch: string }>(READ.checkpoints);
+    const rows = await this.claim.query<{ position: string; term: number; batch: string }>(READ.checkpoints);
     this.checkpoints = rows.map(({ position, term, batch }) => ({
       batch: BigInt(batch),
       file: `${term}`,
@@ -85,20 +85,20 @@ export class PostgresLog implements SequencerLog {
       await this.upload(starts[at], [await source.readCheckpoint(each)]);
     }
     const batches = source.checkpoints.map(({ batch }) => batch);
-    await this.lease.write(WRITE.publish, starts, batches, -1);
+    await this.claim.write(WRITE.publish, starts, batches, -1);
     return count;
   }
 
   async readCheckpoint({ file, next }: Checkpoint): Promise<Buffer> {
     const parts: Buffer[] = [];
     for (;;) {
-      const [row] = await this.lease.query<{ bytes: Buffer }>(READ.part, file, next, parts.length);
+      const [row] = await this.claim.query<{ bytes: Buffer }>(READ.part, file, next, parts.length);
       if (row === undefined) break;
       parts.push(row.bytes);
     }
     // Parts are deleted only after their checkpoint, so none was missing if the checkpoint still exists.
     await this.open();
-    if (!this.checkpoints.some((each) => each.file === file && each.next === next)) throw this.lease.end("replaced");
+    if (!this.checkpoints.some((each) => each.file === file && each.next === next)) throw this.claim.end("replaced");
     return Buffer.concat(parts);
   }
 
@@ -107,9 +107,9 @@ export class PostgresLog implements SequencerLog {
     let isAtCheckpoint = true;
     this.next = BigInt(checkpoint.next);
     for (;;) {
-      const rows: readonly FrameRow[] = await this.lease.query(READ.frames, this.next, term, isAtCheckpoint);
+      const rows: readonly FrameRow[] = await this.claim.query(READ.frames, this.next, term, isAtCheckpoint);
       for (const row of rows) {
-        if (!row.isAnchored) throw this.lease.end("replaced");
+        if (!row.isAnchored) throw this.claim.end("replaced");
         if (row.position === null) break;
         if (BigInt(row.position) !== this.next) throw await this.gap();
         const records = recordsOf(row);
@@ -123,7 +123,7 @@ export class PostgresLog implements SequencerLog {
     }
     await this.open();
     if (this.checkpoints.at(-1)?.next === `${this.next}`) this.tailBytes = 0;
-    if (this.lease.term !== undefined) this.collectGarbage();
+    if (this.claim.term !== undefined) this.collectGarbage();
   }
 
   append(record: Uint8Array): void {
@@ -150,7 +150,7 @@ export class PostgresLog implements SequencerLog {
     this.tailBytes = 0;
     this.inBackground(async () => {
       await this.upload(position, parts);
-      await this.lease.write(WRITE.publish, [position], [batch], oldest);
+      await this.claim.write(WRITE.publish, [position], [batch], oldest);
     });
     this.collectGarbage();
   }
@@ -168,14 +168,14 @@ export class PostgresLog implements SequencerLog {
   private async writeFrame(text: string, records: readonly Uint8Array[], ...values: readonly unknown[]): Promise<void> {
     const frame = encodeFrame(records, 0, 0);
     const tailBytes = this.tailBytes + frame.length;
-    await this.lease.write(text, this.next, FRAME_FORMAT, tailBytes, frame, ...values);
+    await this.claim.write(text, this.next, FRAME_FORMAT, tailBytes, frame, ...values);
     this.tailBytes = tailBytes;
-    this.last = { position: this.next++, term: this.lease.term ?? 0 };
+    this.last = { position: this.next++, term: this.claim.term ?? 0 };
   }
 
   /** Continues after all existing frames. The gap tells a standby that the next frame does not follow its last one. */
   private async skipOldFrames(): Promise<bigint> {
-    const [row] = await this.lease.query<{ position: string }>(READ.end);
+    const [row] = await this.claim.query<{ position: string }>(READ.end);
     this.next = BigInt(row?.position ?? 0) + 2n;
     this.tailBytes = 0;
     return this.next;
@@ -186,7 +186,7 @@ export class PostgresLog implements SequencerLog {
     await this.open();
     return this.checkpoints.some(({ next }) => BigInt(next) <= this.next)
       ? corrupt("missing", this.next)
-      : this.lease.end("replaced");
+      : this.claim.end("replaced");
   }
 
   private async upload(position: bigint | undefined, state: Iterable<Uint8Array>): Promise<void> {
@@ -194,17 +194,17 @@ export class PostgresLog implements SequencerLog {
     for (const chunk of state) {
       for (let at = 0; at < chunk.length; at += PART_BYTES) {
         const bytes = chunk.subarray(at, at + PART_BYTES);
-        await this.lease.query(UNREFERENCED.putPart, this.lease.term, position, part++, bytes);
+        await this.claim.query(UNREFERENCED.putPart, this.claim.term, position, part++, bytes);
       }
     }
   }
 
   /** Deletes pruned frames, and the parts of checkpoints that were pruned or never completed. */
   private collectGarbage(): void {
-    const { lease, next } = this;
+    const { claim, next } = this;
     this.inBackground(async () => {
-      while ((await lease.query(UNREFERENCED.deleteFrames)).length > 0);
-      while ((await lease.query(UNREFERENCED.deleteParts, lease.term, next)).length > 0);
+      while ((await claim.query(UNREFERENCED.deleteFrames)).length > 0);
+      while ((await claim.query(UNREFERENCED.deleteParts, claim.term, next)).length > 0);
     });
   }
 

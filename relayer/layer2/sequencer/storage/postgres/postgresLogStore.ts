@@ -3,7 +3,7 @@ import { migrate } from "../../../../../runtime/sql/migrate";
 import { openPostgres } from "../../../../../runtime/sql/postgres";
 import type { Lent } from "../loanStore";
 import type { FinishLog, LogListener, LogSession, LogStore, SequencerLog, Successor } from "../logPort";
-import { Lease } from "./lease";
+import { LogClaim } from "./logClaim";
 import { LogDatabase } from "./logDatabase";
 import { LOG_SCHEMA } from "./logSchema";
 import { PostgresLog } from "./postgresLog";
@@ -26,14 +26,14 @@ export class PostgresLogStore implements LogStore {
     const { scope, clock } = this;
     this.database ??= await this.connect();
     const database = this.database;
-    const lease = new Lease({ database, scope, clock, listener }, signal);
+    const claim = new LogClaim({ database, scope, clock, listener }, signal);
     // Whatever ended the previous session, it may have been a failover to a replica that lacks the latest commits.
     const last = this.previous?.log.last;
-    if (last !== undefined && (await lease.query(READ.lost, last.position, last.term)).length > 0) {
+    if (last !== undefined && (await claim.query(READ.lost, last.position, last.term)).length > 0) {
       listener.framesLost(last);
     }
-    const isRestored = (await lease.query(READ.restoreMark)).length > 0;
-    this.previous = new PostgresSession(lease, isRestored);
+    const isRestored = (await claim.query(READ.restoreMark)).length > 0;
+    this.previous = new PostgresSession(claim, isRestored);
     return this.previous;
   }
 
@@ -52,28 +52,28 @@ export class PostgresLogStore implements LogStore {
 class PostgresSession implements LogSession {
   readonly log: PostgresLog;
   readonly loans: LogSession["loans"] = {
-    all: async () => (await this.lease.query<{ loan: Lent }>(READ.loans)).map(({ loan }) => loan),
-    put: (loan) => this.lease.write(WRITE.putLoan, loan.name, JSON.stringify(loan)),
-    remove: ({ name }) => this.lease.write(WRITE.removeLoan, name),
+    all: async () => (await this.claim.query<{ loan: Lent }>(READ.loans)).map(({ loan }) => loan),
+    put: (loan) => this.claim.write(WRITE.putLoan, loan.name, JSON.stringify(loan)),
+    remove: ({ name }) => this.claim.write(WRITE.removeLoan, name),
   };
 
   constructor(
-    private readonly lease: Lease,
+    private readonly claim: LogClaim,
     readonly isCopy: boolean,
   ) {
-    this.log = new PostgresLog(lease);
+    this.log = new PostgresLog(claim);
   }
 
   get term(): number | undefined {
-    return this.lease.term;
+    return this.claim.term;
   }
 
   get isCurrent(): boolean {
-    return this.lease.isCurrent;
+    return this.claim.isCurrent;
   }
 
   get ended(): AbortSignal {
-    return this.lease.ended;
+    return this.claim.ended;
   }
 
   open(): Promise<SequencerLog | undefined> {
@@ -85,26 +85,26 @@ class PostgresSession implements LogSession {
   }
 
   acquire(isReady = true, isContacted = false): Promise<boolean> {
-    return this.lease.acquire(isReady, isContacted);
+    return this.claim.acquire(isReady, isContacted);
   }
 
   hasStandby(): Promise<boolean> {
-    return this.lease.hasStandby();
+    return this.claim.hasStandby();
   }
 
   successor(): Promise<Successor | undefined> {
-    return this.lease.successor();
+    return this.claim.successor();
   }
 
   handOver(holder: string, count: number): void {
-    this.lease.handOver(holder, count);
+    this.claim.handOver(holder, count);
   }
 
   async adopt(): Promise<void> {
-    if (this.isCopy) await this.lease.write(WRITE.adopt);
+    if (this.isCopy) await this.claim.write(WRITE.adopt);
   }
 
   close(): Promise<void> {
-    return this.lease.release();
+    return this.claim.release();
   }
 }

@@ -4,6 +4,9 @@
  * Every write is a single statement that commits by itself, so a process that is paused or cut off holds no lock. Every
  * write can also be repeated, and does no harm if a copy that the process has given up on is executed much later.
  */
+import { PostgresQueryCompiler, createQueryId, sql, type RawBuilder } from "kysely";
+import { TIMESTAMP_CLOCK } from "../../../../../runtime/lease/databaseClock";
+import { LeaseTable } from "../../../../../runtime/lease/leaseTable";
 
 /** Duration of the leader's lease. */
 export const LEASE_MS = 5_000;
@@ -16,7 +19,20 @@ const STANDBY_MS = 3_000;
  */
 const STEADY_MS = 3_000;
 
-const after = (milliseconds: number): string => `clock_timestamp() + interval '${milliseconds} milliseconds'`;
+/** Turns a fragment into text. It must have no values of its own, because each statement numbers its parameters. */
+const textOf = (fragment: RawBuilder<unknown>): string =>
+  new PostgresQueryCompiler().compileQuery(fragment.toOperationNode(), createQueryId()).sql;
+
+const NOW = textOf(TIMESTAMP_CLOCK.now);
+const after = (milliseconds: number): string => textOf(TIMESTAMP_CLOCK.after(milliseconds));
+
+const LEASES = new LeaseTable({
+  table: "sequencer_leases",
+  holder: "holder",
+  expiresAt: "expires_at",
+  clock: TIMESTAMP_CLOCK,
+  newTermPer: "holder",
+});
 
 /**
  * Settings for the statement's own transaction, which a role's defaults or a connection pooler cannot change. The
@@ -27,7 +43,7 @@ const SETTINGS = `settings as (select set_config('synchronous_commit', 'on', tru
   set_config('client_min_messages', 'warning', true), set_config('lock_timeout', '2s', true))`;
 
 /** Selects the lease if holder $2 has it in term $3. */
-const HELD = "scope = $1 and holder = $2 and term = $3";
+const HELD = textOf(LEASES.isHeld({ rows: sql`scope = $1`, holder: sql`$2`, term: sql`$3` }));
 
 /**
  * The fence has one row if the writer still holds the lease. Its lock makes a takeover wait until the write has
@@ -45,7 +61,7 @@ const REPLACE_FRAME = `${INSERT_FRAME} on conflict (scope, position) do update
 const OLDEST_CHECKPOINT = "(select min(position) from sequencer_checkpoints where scope = $1)";
 
 /** Selects the ready standbys other than $2. */
-const STANDBYS = "from sequencer_standbys where scope = $1 and holder <> $2 and expires_at > clock_timestamp()";
+const STANDBYS = `from sequencer_standbys where scope = $1 and holder <> $2 and expires_at > ${NOW}`;
 
 /**
  * A restored log is marked by a row in the table of standbys, under this prefix and its scope. A table of its own would
@@ -58,36 +74,34 @@ const RESTORE_MARK = `sequencer_standbys where scope = ${RESTORED} || $1`;
 export const MARK_RESTORED = `insert into sequencer_standbys (scope, holder, expires_at)
   select distinct ${RESTORED} || scope, '', now() from sequencer_checkpoints on conflict do nothing`;
 
+/** The claim of holder $2. A statement applies its `SETTINGS` only if it reads them. */
+const CLAIM = { rows: sql`scope = $1 and exists (select from settings)`, holder: sql`$2` };
+const IN_TERM = { ...CLAIM, term: sql`$3` };
+/** A process that is not ready ($3) leaves a free lease to a standby that is. */
+const IF_BEST = {
+  ...CLAIM,
+  rows: sql`${CLAIM.rows} and ($3 or holder = $2 or not exists (select ${sql.raw(STANDBYS)}))`,
+};
+const WITHDRAWN = "withdrawn as (delete from sequencer_standbys where scope = $1 and holder = $2)";
+
 /** Statements about the lease. $2 is the holder, and $3 the term unless a comment says otherwise. */
 export const LEASE = {
   add: "insert into sequencer_leases (scope) values ($1) on conflict do nothing",
-  // $3 is true if the process is ready. An expiry far in the future means that the database's clock was set back.
-  take: `with ${SETTINGS} update sequencer_leases
-    set holder = $2, term = case when holder = $2 then term else term + 1 end, expires_at = ${after(LEASE_MS)}
-    from settings where scope = $1
-      and (holder is null or holder = $2 or expires_at not between clock_timestamp() and ${after(2 * LEASE_MS)})
-      and ($3 or holder = $2 or not exists (select ${STANDBYS}))
-    returning term`,
-  renew: `with ${SETTINGS} update sequencer_leases set expires_at = ${after(LEASE_MS)} from settings
-    where ${HELD} returning term`,
-  release: `with ${SETTINGS}, withdrawn as (delete from sequencer_standbys where scope = $1 and holder = $2)
-    update sequencer_leases set holder = null, expires_at = null from settings where scope = $1 and holder = $2`,
-  // Starts the next term for the standby $4, so that the failing leader cannot win the lease back. $5 is the count.
-  handOver: `with ${SETTINGS}, withdrawn as (delete from sequencer_standbys where scope = $1 and holder = $2)
-    update sequencer_leases
-    set holder = $4, term = term + 1, expires_at = ${after(LEASE_MS)}, handovers = $5, handed_over_at = clock_timestamp()
-    from settings where ${HELD}`,
+  take: `with ${SETTINGS} ${textOf(LEASES.take(IF_BEST, LEASE_MS))}`,
+  renew: `with ${SETTINGS} ${textOf(LEASES.renew(IN_TERM, LEASE_MS))}`,
+  release: `with ${SETTINGS}, ${WITHDRAWN} ${textOf(LEASES.release(CLAIM))}`,
+  // $4 is the standby, and $5 the count.
+  handOver: `with ${SETTINGS}, ${WITHDRAWN} ${textOf(LEASES.handOver(IN_TERM, sql`$4`, sql`$5`, LEASE_MS))}`,
   // $3 is true if the standby receives requests.
   announce: `with ${SETTINGS}, expired as (
       delete from sequencer_standbys using settings where scope = $1 and holder <> $2 and expires_at < ${after(-60_000)})
-    insert into sequencer_standbys as standby select $1, $2, ${after(STANDBY_MS)}, clock_timestamp(), $3 from settings
+    insert into sequencer_standbys as standby select $1, $2, ${after(STANDBY_MS)}, ${NOW}, $3 from settings
     on conflict (scope, holder) do update set expires_at = excluded.expires_at, is_contacted = excluded.is_contacted,
       ready_since = case when standby.expires_at > excluded.ready_since
         then least(standby.ready_since, excluded.ready_since) else excluded.ready_since end`,
   standby: `select ${STANDBYS}`,
   // The standby that has been ready longest comes first, so that a series of handovers tries every process.
-  successor: `select standby.holder, is_contacted as "isContacted", handovers as count,
-      coalesce(1000 * extract(epoch from clock_timestamp() - handed_over_at), 0)::float8 as "sinceMs"
+  successor: `select standby.holder, is_contacted as "isContacted", ${textOf(LEASES.handOvers)}
     from sequencer_leases as lease, (select * ${STANDBYS} and ready_since < ${after(-STEADY_MS)}) as standby
     where lease.scope = $1 and lease.holder = $2 order by is_contacted desc, ready_since limit 1`,
 } as const;

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { QueryResultRow } from "pg";
 import { linkAbort, within } from "../../../../../runtime/async/abort";
-import type { HandOvers } from "../../../../../runtime/duties";
+import type { HandOvers } from "../../../../../runtime/lease/handOvers";
 import type { Clock } from "../../../../../runtime/ports";
 import { SessionEnded, type LogListener, type Successor } from "../logPort";
 import type { LogDatabase } from "./logDatabase";
@@ -14,7 +14,7 @@ const CHECK_MS = 100;
 /** Time for releasing the lease. If that fails, the lease expires by itself. */
 const RELEASE_MS = 1_000;
 
-export interface LeaseDeps {
+export interface ClaimDeps {
   readonly database: LogDatabase;
   readonly scope: string;
   readonly clock: Clock;
@@ -27,7 +27,7 @@ export interface LeaseDeps {
  * The safety of writes depends only on the term. Clocks decide when a standby may take over, and until when the leader
  * may serve reads.
  */
-export class Lease {
+export class LogClaim {
   term: number | undefined;
   private readonly holder = randomUUID();
   private readonly ending = new AbortController();
@@ -40,7 +40,7 @@ export class Lease {
 
   /** @param stopping Aborts when the process stops. A leader can then finish its writes until its lease lapses. */
   constructor(
-    private readonly deps: LeaseDeps,
+    private readonly deps: ClaimDeps,
     private readonly stopping: AbortSignal,
   ) {
     const { controller, unlink } = linkAbort(stopping);
