@@ -7,6 +7,7 @@ const { APPLICATION_LISTS } = require("./tools/lint/applications.ts", import.met
 const { browserApisRule } = require("./tools/lint/browserApis.ts", import.meta.url);
 const { ethersWaitRule } = require("./tools/lint/ethersWait.ts", import.meta.url);
 const { terminalOutputRule } = require("./tools/lint/terminalOutput.ts", import.meta.url);
+const { mechanismsRule } = require("./tools/lint/mechanisms.ts", import.meta.url);
 const { hintsRule } = require("./tools/lint/hints.ts", import.meta.url);
 
 /** Compressed forms that put several steps on one line. */
@@ -93,6 +94,7 @@ export default tseslint.config(
           "browser-apis": browserApisRule(),
           "ethers-wait": ethersWaitRule,
           hints: hintsRule,
+          mechanisms: mechanismsRule,
           "terminal-output": terminalOutputRule,
         },
       },
@@ -137,6 +139,11 @@ export default tseslint.config(
   {
     files: ["{sdk,runtime,relayer,services,deploy,tasks,cli,web/src}/**/*.{ts,tsx}"],
     rules: { "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX, LENIENT_PARSER] },
+  },
+  {
+    files: ["{sdk,runtime,relayer,services,deploy,tasks,cli,web/src}/**/*.{ts,tsx}"],
+    ignores: ["sdk/*[tT]emplate/**"],
+    rules: { "project/mechanisms": "error" },
   },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {

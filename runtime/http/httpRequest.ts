@@ -84,8 +84,9 @@ export function httpRequest(
   return send(pool ?? ANYWHERE, url, signal, parts);
 }
 
-/** Like {@link httpRequest}, but never repeats a request. */
-export const requestOnce: SendRequest = (url, signal, parts) => send(ONCE, url, signal, parts);
+/** Like {@link serverRequest}, but never repeats a request. */
+export const requestOnce: SendRequest = (url, signal, parts) =>
+  send(isPrivateIp(hostOf(url)) ? SITE : ONCE, url, signal, parts);
 
 /** Like {@link requestOnce}, but for a service or a machine of this site, which is never reached through a proxy. */
 export const siteRequest: SendRequest = (url, signal, parts) => send(SITE, url, signal, parts);

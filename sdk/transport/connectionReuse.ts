@@ -1,5 +1,5 @@
 import { subscribe } from "node:diagnostics_channel";
-import type { Agent, ClientRequest, IncomingMessage } from "node:http";
+import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { CONNECTION_LIFETIME_MS } from "./connectionLifetime";
@@ -76,17 +76,4 @@ function disableHttp2(): void {
   const http1 = { allowH2: false };
   const wrapped = dispatcher.compose((dispatch) => (options, handler) => dispatch({ ...options, ...http1 }, handler));
   Reflect.set(globalThis, DISPATCHER, wrapped);
-}
-
-/** Ends the reuse of one of an agent's connections. A request that is using it can still finish. */
-export function discardConnection(agent: Agent, socket: Socket): void {
-  if (expiries.get(socket) === -Infinity) return;
-  expiries.set(socket, -Infinity);
-  const close = (): void => {
-    socket.destroy();
-    // The agent would otherwise hand the socket out until its `close` event.
-    socket.emit("agentRemove");
-  };
-  if (Object.values(agent.freeSockets).some((idle) => idle?.includes(socket))) close();
-  else socket.once("free", close);
 }

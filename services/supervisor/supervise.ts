@@ -1,7 +1,7 @@
 import { realpathSync } from "node:fs";
 import { watchChecks } from "../../relayer/app/checks/watchChecks";
 import { createHttpApi } from "../../runtime/http/httpApi";
-import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, siteRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
 import { withBuildInfo } from "../../runtime/metrics/buildInfo";
@@ -30,9 +30,12 @@ export interface SiteReport extends ReadinessReport {
 }
 
 /** Sends a GET request and returns the response, or undefined if the request fails or times out. */
-export async function ask(url: string): Promise<{ readonly ok: boolean; readonly text: string } | undefined> {
+export async function ask(
+  url: string,
+  send = siteRequest,
+): Promise<{ readonly ok: boolean; readonly text: string } | undefined> {
   try {
-    const response = await httpRequest(new URL(url), AbortSignal.timeout(RESPONSE_TIMEOUT_MS));
+    const response = await send(new URL(url), AbortSignal.timeout(RESPONSE_TIMEOUT_MS));
     return { ok: response.status === 200, text: await readResponseText(response, MAX_RESPONSE_BYTES) };
   } catch {
     return undefined;

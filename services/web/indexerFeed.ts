@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { RESULT_TOPIC } from "../../protocol/api/siteNetwork";
-import { httpRequest } from "../../runtime/http/httpRequest";
+import { siteRequest } from "../../runtime/http/httpRequest";
 
 /** The field of a server-sent event that holds its JSON. The indexer writes each event on one line. */
 const DATA_FIELD = "data:";
@@ -45,7 +45,7 @@ export class IndexerFeed {
   }
 
   private async read(signal: AbortSignal, idleTimer: NodeJS.Timeout): Promise<void> {
-    const { status, body } = await httpRequest(new URL("/api/stream", this.indexer), signal);
+    const { status, body } = await siteRequest(new URL("/api/stream", this.indexer), signal);
     if (status !== 200) return void body.destroy();
     // Events may have been missed while disconnected, so mark all topics as changed.
     if (this.wasLost) for (const topic of this.wanted.keys()) this.tell(topic);

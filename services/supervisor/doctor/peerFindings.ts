@@ -1,5 +1,6 @@
 import { fail, find, type Finding } from "../../../relayer/app/doctor/finding";
 import { documentLink, programCommand } from "../../../runtime/hints";
+import { serverRequest } from "../../../runtime/http/httpRequest";
 import { urlOf } from "../../site/serverUrl";
 import { MACHINE_REPORT_PATH, machineReport, type MachineReport } from "../machineReport";
 import type { SiteConfig } from "../siteConfig";
@@ -67,7 +68,9 @@ function routeFinding({ web, layout }: SiteConfig): Promise<Finding> {
       ? "check that the sequencer runs, and that this URL leads to it"
       : `start this machine's proxy, which finds the leader: ${programCommand("site", "proxy")}`;
   return find("web", "reaches the sequencer", remedy, async () =>
-    (await ask(`${web.sequencer}/rollup`))?.ok === true ? web.sequencer : fail(`no leader at ${web.sequencer}`),
+    (await ask(`${web.sequencer}/rollup`, serverRequest))?.ok === true
+      ? web.sequencer
+      : fail(`no leader at ${web.sequencer}`),
   );
 }
 

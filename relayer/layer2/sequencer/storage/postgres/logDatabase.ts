@@ -5,6 +5,7 @@ import { RelayerError, describeError } from "../../../../../runtime/errors";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { QUERY_CANCELED, limitedQuery } from "../../../../../runtime/sql/limitedQuery";
 import { PostgresConnections } from "../../../../../runtime/sql/postgresConnections";
+import { backoffMs } from "../../../../../sdk/backoff";
 
 /** One connection each for frames, the lease, checkpoints and loans, so that none of them waits for another. */
 export const LOG_CONNECTIONS = 4;
@@ -44,15 +45,16 @@ export class LogDatabase {
     onError: RetryOptions["onError"],
     signal: AbortSignal,
   ): Promise<readonly Row[]> {
-    let timeoutMs = TIMEOUT_MS;
+    let timeouts = 0;
     const attempt = async (): Promise<readonly Row[]> => {
+      const timeoutMs = backoffMs(timeouts, { firstMs: TIMEOUT_MS, maxMs: MAX_TIMEOUT_MS, isExact: true });
       try {
         return await this.once<Row>(text, values, timeoutMs, signal);
       } catch (cause) {
         signal.throwIfAborted();
         const isTimeout =
           cause instanceof TimedOut || (cause instanceof DatabaseError && cause.code === QUERY_CANCELED);
-        if (isTimeout) timeoutMs = Math.min(2 * timeoutMs, MAX_TIMEOUT_MS);
+        if (isTimeout) timeouts += 1;
         const message = `The database of the sequencer's log has not confirmed a statement: ${describeError(cause)}`;
         throw new RelayerError("STORE_UNAVAILABLE", message, { retriable: true, cause });
       }
