@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { AwsClient } from "aws4fetch";
 import { RelayerError, describeError } from "../../../runtime/errors";
 import { REDIRECT_STATUSES } from "../../../runtime/http/fetchFor";
-import { httpRequest } from "../../../runtime/http/httpRequest";
+import { serverRequest } from "../../../runtime/http/httpRequest";
 import { backoffMs } from "../../../sdk/backoff";
 
 /** Time for a request, including its retries. */
@@ -55,7 +55,7 @@ export function s3Client(credentials: S3Credentials): S3Client {
 async function send(signed: Request, body: Uint8Array | undefined, signal: AbortSignal): Promise<S3Reply> {
   // Google Cloud Storage and Cloudflare change this header before the signature is checked, so it must not be signed.
   const headers = { ...Object.fromEntries(signed.headers), "accept-encoding": "identity" };
-  const response = await httpRequest(new URL(signed.url), signal, { method: signed.method, headers, body });
+  const response = await serverRequest(new URL(signed.url), signal, { method: signed.method, headers, body });
   const bytes = await buffer(response.body);
   if (REDIRECT_STATUSES.includes(response.status)) throw new Error("unexpected redirect");
   return { status: response.status, etag: response.headers?.etag ?? null, bytes };

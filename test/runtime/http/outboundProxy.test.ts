@@ -19,6 +19,7 @@ import { proxyFor } from "../../../runtime/http/outbound/outboundProxy";
 import { PrivateIpError } from "../../../runtime/http/publicIp";
 import { startWorker } from "../../../runtime/threads/startWorker";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
+import { s3Client } from "../../../services/files/store/s3Client";
 import { PROXIED_HOST, selfSignedCertificate } from "../../support/http/certificate";
 import { type ClientCalls } from "../../support/http/clients";
 import { startHttp2Server, type Http2Server } from "../../support/http/http2Server";
@@ -89,6 +90,13 @@ describe("Outbound HTTP proxy", () => {
         expect(server.tunnels).to.have.length(tunnels);
       });
     }
+
+    it("reaches an object store at a private IP address directly, and another one through the proxy", async () => {
+      setDefaultCACertificates([server.target.cert]);
+      const send = s3Client({ region: "auto", accessKeyId: "id", secretAccessKey: "secret" });
+      for (const host of ["10.0.0.2", PROXIED_HOST]) await send("GET", at(host).href);
+      expect(server.tunnels).to.deep.equal([at(PROXIED_HOST).host]);
+    });
 
     it("checks the server's certificate inside the tunnel, and shares no connection between credentials", async () => {
       const credentials = { ca: server.target.cert };
