@@ -88,8 +88,11 @@ export function httpRequest(
 export const requestOnce: SendRequest = (url, signal, parts) =>
   send(isPrivateIp(hostOf(url)) ? SITE : ONCE, url, signal, parts);
 
-/** Like {@link requestOnce}, but for a service or a machine of this site, which is never reached through a proxy. */
-export const siteRequest: SendRequest = (url, signal, parts) => send(SITE, url, signal, parts);
+/**
+ * Like {@link requestOnce}, but for a service or a machine of this site, which is never reached through a proxy. It uses
+ * no compression, because many callers read a response without a size limit, even from another operator's sequencer.
+ */
+export const siteRequest: SendRequest = (url, signal, parts) => send(SITE, url, signal, parts, { usesGzip: false });
 
 /**
  * Like {@link httpRequest}, but for a configured server that belongs either to this site or to another operator. A
@@ -115,6 +118,7 @@ async function send(
   url: URL,
   signal: AbortSignal,
   given: RequestParts | string = {},
+  { usesGzip = true } = {},
 ): Promise<HttpResponse> {
   const parts = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
   const { body, method = body === undefined ? "GET" : "POST" }: RequestParts = parts;
@@ -122,15 +126,14 @@ async function send(
     // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
     "user-agent": /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer",
     // Compression would only cost time on this machine, as a BSC node compresses every response when asked to.
-    "accept-encoding": isLoopback(url.hostname) ? undefined : "gzip",
+    "accept-encoding": usesGzip && !isLoopback(url.hostname) ? "gzip" : undefined,
     authorization: basicAuthorization(url),
     ...parts.headers,
   };
   const path = url.pathname + url.search;
   const response = await pool.send(url, { method, path, headers, body: body ?? null, signal });
-  return response.headers["content-encoding"] === "gzip"
-    ? { ...response, body: decompressed(response.body) }
-    : response;
+  if (!usesGzip || response.headers["content-encoding"] !== "gzip") return response;
+  return { ...response, body: decompressed(response.body) };
 }
 
 /**

@@ -139,6 +139,13 @@ describe("httpRequest", () => {
     expect(await readResponseText(await ask(echo, "0.0.0.0"), MAX_BYTES)).to.equal("gzip");
   });
 
+  it("does not decompress the response to a siteRequest, whose callers have no size limit", async () => {
+    const compressed = gzipSync(Buffer.alloc(MAX_BYTES));
+    const url = await serve((_, reply) => reply.writeHead(200, GZIP).end(compressed));
+    const { body } = await siteRequest(url, end.signal);
+    expect(Buffer.concat(await body.toArray()).length).to.equal(compressed.length);
+  });
+
   it("decompresses a large response (six blobs) into at most 12 chunks, even if it arrives in small chunks", async () => {
     const text = randomBytes(6 * 131_072).toString("hex");
     const compressed = gzipSync(text);
