@@ -22,7 +22,10 @@ export const later: Later = (work, milliseconds) => {
 
 /** What a protocol tells a `ReconnectingSocket`. The handlers are called only for the current connection. */
 export interface SocketOptions {
-  /** Creates the socket of one attempt. If it returns `undefined`, the attempt is repeated after a pause. */
+  /**
+   * Creates the socket of one attempt. If it returns `undefined`, the attempt is repeated after a pause. An exception
+   * has the same effect, except in the first attempt, where it reaches the caller of `open`.
+   */
   connect(): SocketLike | undefined;
   /** Runs before each attempt, for example to obtain a token. It must not reject. */
   readonly prepare?: (() => Promise<void>) | undefined;
@@ -61,15 +64,16 @@ export class ReconnectingSocket {
 
   /** Starts an attempt without a pause. It replaces the current connection, if there is one. */
   open(): void {
+    const isFirst = !this.isRunning;
     this.disconnect();
     this.isRunning = true;
     const { prepare } = this.options;
-    if (prepare === undefined) return this.connect();
+    if (prepare === undefined) return this.connect(isFirst);
     let isCancelled = false;
     this.cancel = () => {
       isCancelled = true;
     };
-    void prepare().then(() => isCancelled || this.connect());
+    void prepare().then(() => isCancelled || this.connect(isFirst));
   }
 
   /** Sends a message and returns true, or returns false if no connection is open. */
@@ -108,9 +112,15 @@ export class ReconnectingSocket {
     this.disconnect();
   }
 
-  private connect(): void {
+  private connect(isFirst: boolean): void {
     const { options } = this;
-    const socket = options.connect();
+    let socket: SocketLike | undefined;
+    try {
+      socket = options.connect();
+    } catch (error) {
+      // Nobody could catch the exception of a later attempt, which would end a Node.js program in the middle of a game.
+      if (isFirst) throw error;
+    }
     if (socket === undefined) return this.pause();
     this.socket = socket;
     this.setDeadline(options.handshakeMs?.());

@@ -116,4 +116,21 @@ describe("ReconnectingSocket", () => {
     await setImmediate();
     expect([pausing.timers.size, preparing.sockets.length]).to.deep.equal([0, 0]);
   });
+
+  it("throws if the first socket cannot be created, and treats a later exception as a failed attempt", () => {
+    let isBroken = false;
+    const connect = (): FakeSocket => {
+      if (isBroken) throw new RangeError("no socket");
+      return new FakeSocket();
+    };
+    const { link, elapse } = client({ connect });
+    isBroken = true;
+    expect(() => client({ connect })).to.throw(RangeError);
+    link.drop();
+    elapse();
+    link.open();
+    isBroken = false;
+    elapse();
+    expect(link.isOpen).to.equal(true);
+  });
 });
