@@ -2,7 +2,7 @@ import { backoffMs } from "../../backoff";
 import { sleep } from "../../sleep";
 import type { PostedTable } from "../postedApi";
 import type { Inbox } from "./inbox";
-import { ReadLoop } from "./readLoop";
+import { ReadLoop, attempt } from "./readLoop";
 import { hasPostedNews } from "./tableState";
 
 /** The pauses after reads that failed, or in which the witness did not have the table yet. */
@@ -60,6 +60,11 @@ export class PostedLoop extends ReadLoop {
     this.inbox.apply({ type: "postedTaken" });
   }
 
+  /** Catches up at once if no posted table is known, and a backoff delays the read that may find one. */
+  async retryIfMissing(): Promise<void> {
+    if (this.inbox.state.posted === undefined && this.misses > 0) await this.catchUp();
+  }
+
   /**
    * Switches from the indexer to the witness (the sponsor) as the source of posted state, until a request to the
    * witness fails. Call it when the sequencer and the indexer disagree, because either of them could be at fault.
@@ -67,7 +72,7 @@ export class PostedLoop extends ReadLoop {
    */
   async callWitness(): Promise<boolean> {
     if (this.inbox.state.source === "witness" || this.sources.witness === undefined) return false;
-    const table = await this.sources.witness().catch(() => null);
+    const table = await attempt(() => this.sources.witness?.());
     if (table === null) return false;
     this.inbox.apply({ type: "witnessCalled", table });
     this.recordRead(table === undefined);
@@ -90,7 +95,7 @@ export class PostedLoop extends ReadLoop {
     const { inbox, sources, isAnnounced } = this;
     const { source } = inbox.state;
     this.isAnnounced = false;
-    const table = await (source === "witness" ? sources.witness : sources.posted)?.().catch(() => null);
+    const table = await attempt(() => (source === "witness" ? sources.witness?.() : sources.posted?.()));
     if (table === null) inbox.apply({ type: "postedFailed", source });
     else inbox.apply({ type: "postedRead", source, table, isReported: !table || this.reader.isReported(table) });
     // Only the indexer announces new batches, and the witness may execute them later.
@@ -107,13 +112,10 @@ export class PostedLoop extends ReadLoop {
 
   /** Returns the indexer's table. If the indexer is slow, its response serves the next call. */
   private async readIndexer(): Promise<PostedTable | undefined> {
-    this.indexing ??= this.sources
-      .posted?.()
-      .catch(() => undefined)
-      .then((table) => {
-        this.indexed = table;
-        this.indexing = undefined;
-      });
+    this.indexing ??= attempt(() => this.sources.posted?.()).then((table) => {
+      this.indexed = table ?? undefined;
+      this.indexing = undefined;
+    });
     await briefly(this.indexing);
     return this.indexed;
   }

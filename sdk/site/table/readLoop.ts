@@ -42,3 +42,12 @@ export abstract class ReadLoop {
     });
   }
 }
+
+/** Calls a source. Resolves to `null` if it rejects or throws. */
+export async function attempt<Value>(source: () => Value): Promise<Awaited<Value> | null> {
+  try {
+    return await source();
+  } catch {
+    return null;
+  }
+}

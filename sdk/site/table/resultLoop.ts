@@ -1,6 +1,6 @@
 import { isHexBytes } from "../../../protocol/hex";
 import type { Inbox } from "./inbox";
-import { ReadLoop } from "./readLoop";
+import { ReadLoop, attempt } from "./readLoop";
 
 /** The interval at which a result is looked up although the site pushes it, in case that message is lost. */
 export const RESULT_MS = 30_000;
@@ -69,8 +69,8 @@ export class ResultLoop extends ReadLoop {
 
   protected async read(): Promise<void> {
     this.postpone();
-    const result = await this.source.result?.().catch(() => undefined);
+    const result = await attempt(() => this.source.result?.());
     this.pollAt = performance.now() + POLL_MS;
-    if (result !== undefined) this.inbox.deliver({ type: "resultFound", result });
+    if (typeof result === "string") this.inbox.deliver({ type: "resultFound", result });
   }
 }

@@ -214,6 +214,8 @@ export class Table {
     inbox.startRound(differs || awaitsCertificate || unavailableSince !== undefined);
     const report = await this.sequencer.report();
     const { session, finalState } = report;
+    // The table would end on the sequencer's word alone.
+    if (session === undefined && finalState === undefined) await this.posted.retryIfMissing();
     if (session === undefined && this.view.session === undefined) await this.goByPosted();
     const isContradicted = await this.contradictsPosted(report, phase === "over");
     if (isContradicted && (await this.posted.callWitness())) {

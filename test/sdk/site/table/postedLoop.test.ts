@@ -94,4 +94,12 @@ describe("PostedLoop: reading a table's state as posted on L1, from the sponsor 
     const responses = slowIndexer();
     expect([loop.announce(), responses.length]).to.deep.equal([false, 0]);
   });
+
+  it("keeps the last table if a source throws instead of rejecting", async () => {
+    indexer = () => {
+      throw new Error("no client");
+    };
+    await loop.catchUp();
+    expect(progress()).to.equal(2n);
+  });
 });

@@ -294,6 +294,25 @@ describe("Table: a player's client for a rollup game", () => {
     );
   }
 
+  it(
+    "asks an indexer that has failed again before it believes a sequencer that omits the table",
+    withGame(async (game) => {
+      const first = await game.post();
+      let isOmitted = false;
+      const posted = async () => (isOmitted ? first : Promise.reject(new Error("unavailable")));
+      const phases: string[] = [];
+      const table = await game.open({ posted }, { onView: ({ phase }) => void phases.push(phase) });
+      game.fetcher = async (url, init) => {
+        if (!url.includes("/sessions/")) return fetch(url, init);
+        isOmitted = true;
+        return Response.json({}, { status: 404 });
+      };
+      table.poll();
+      await until("the table differs or is gone", () => table.view.differs || table.view.phase === "gone");
+      expect(phases).not.to.include("gone");
+    }),
+  );
+
   for (const [lie, change] of Object.entries({
     "a fake move": { progress: 99n },
     "a state that the rules cannot read": { state: "0x" },
