@@ -84,7 +84,7 @@ export function httpRequest(
   return send(pool ?? ANYWHERE, url, signal, parts);
 }
 
-/** Like {@link serverRequest}, but never repeats a request. */
+/** Like {@link serverRequest}, but repeats no request other than a GET. */
 export const requestOnce: SendRequest = (url, signal, parts) =>
   send(isPrivateIp(hostOf(url)) ? SITE : ONCE, url, signal, parts);
 

@@ -67,7 +67,9 @@ export class ConnectionPool {
     request.signal.throwIfAborted();
     const connection = this.take(origin) ?? this.open(url, request.signal);
     const { client } = connection;
-    const isRepeatable = this.options.isLasting === true && performance.now() - connection.freedAt >= STALE_MS;
+    const idleMs = performance.now() - connection.freedAt;
+    // A server that restarts closes its idle connections too, which this process may not have noticed yet.
+    const isRepeatable = this.options.isLasting ? idleMs >= STALE_MS : idleMs >= 0 && request.method === "GET";
     connection.signal = request.signal;
     try {
       const { statusCode, headers, body } = await undici().request.call(client, request);

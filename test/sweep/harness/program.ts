@@ -1,6 +1,8 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Server } from "node:net";
+import { Readable } from "node:stream";
 import timers from "node:timers/promises";
+import { ConnectionPool, type PoolRequest } from "../../../runtime/http/outbound/connectionPool";
 
 /** A request of a command to a node or a server. */
 export interface Request {
@@ -38,6 +40,8 @@ const MAX_PAUSE_MS = 2_000;
 const running = new AsyncLocalStorage<Program>();
 const real = { setTimeout, setInterval, fetch, delay: timers.setTimeout, now: performance.now.bind(performance) };
 const realListen = Reflect.get(Server.prototype, "listen");
+const realSend = ConnectionPool.prototype.send;
+const UNAVAILABLE = "Service Unavailable";
 const never = (): Promise<never> => new Promise(() => undefined);
 
 /**
@@ -45,7 +49,7 @@ const never = (): Promise<never> => new Promise(() => undefined);
  * its timers fires, so no `catch` or `finally` of the command runs. Its servers close, which frees its folder locks. Its
  * pauses take no real time.
  *
- * It needs {@link interceptGlobals} to see the command's timers, its servers and its calls of `fetch`.
+ * It needs {@link interceptGlobals} to see the command's timers, its servers and its HTTP requests.
  */
 export class Program {
   private readonly killed = Promise.withResolvers<void>();
@@ -135,15 +139,28 @@ function programListen(this: Server, ...args: unknown[]): Server {
   return running.getStore()?.own(this) ?? this;
 }
 
-function programFetch(url: string | URL, init: RequestInit = {}): Promise<Response> {
-  const act = (): Promise<Response> => real.fetch(url, init);
+function httpExchange<Result>(method: string, url: string | URL, exchange: Exchange<Result>): Promise<Result> {
   const program = running.getStore();
-  if (program === undefined) return act();
-  const { method = "GET" } = init;
+  if (program === undefined) return exchange.act();
   // Hashes and addresses in a path can differ from run to run.
   const path = new URL(url).pathname.replaceAll(/0x[\da-f]+/gi, "0x");
-  const fail = (): Promise<Response> => Promise.resolve(new Response("Service Unavailable", { status: 503 }));
-  return program.request({ name: `${method} ${path}`, kind: method === "GET" ? "read" : "write" }, { act, fail });
+  return program.request({ name: `${method} ${path}`, kind: method === "GET" ? "read" : "write" }, exchange);
+}
+
+function programFetch(url: string | URL, init: RequestInit = {}): Promise<Response> {
+  return httpExchange(init.method ?? "GET", url, {
+    act: () => real.fetch(url, init),
+    fail: async () => new Response(UNAVAILABLE, { status: 503 }),
+  });
+}
+
+/** Sees the requests of `commandFetch`. Those over lasting connections only read a chain or a peer. */
+function programSend(this: ConnectionPool, url: URL, request: PoolRequest): ReturnType<ConnectionPool["send"]> {
+  const act = () => realSend.call(this, url, request);
+  if (this["options"].isLasting) return act();
+  const body = Readable.from([Buffer.from(UNAVAILABLE)]);
+  const fail = async () => ({ status: 503, headers: {}, body, discardConnection: () => undefined });
+  return httpExchange(request.method, url, { act, fail });
 }
 
 /** Routes the timers, the clock, the servers and the HTTP requests of each {@link Program} through it, until disposed of. */
@@ -151,12 +168,14 @@ export function interceptGlobals(): Disposable {
   Object.assign(globalThis, { setTimeout: programTimeout, setInterval: programInterval, fetch: programFetch });
   Object.assign(timers, { setTimeout: programDelay });
   Server.prototype.listen = programListen;
+  ConnectionPool.prototype.send = programSend;
   performance.now = () => real.now() + (running.getStore()?.skippedMs ?? 0);
   return {
     [Symbol.dispose]() {
       Object.assign(globalThis, { setTimeout: real.setTimeout, setInterval: real.setInterval, fetch: real.fetch });
       Object.assign(timers, { setTimeout: real.delay });
       Server.prototype.listen = realListen;
+      ConnectionPool.prototype.send = realSend;
       performance.now = real.now;
     },
   };
