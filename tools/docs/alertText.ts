@@ -9,7 +9,8 @@ const LINK = /\[([^\]]+)\]\(([^)]+)\)/g;
 export function instructionsOf(alert: Alert, linkTo: (text: string, target: string) => string): readonly string[] {
   const parts = { Meaning: alert.meaning, Impact: alert.impact, Diagnosis: alert.diagnosis, Fix: alert.fix };
   const blocks = Object.entries(parts).flatMap(([label, prose]) => {
-    const [first, ...others] = [prose].flat();
+    const paragraphs = typeof prose === "string" ? [prose] : prose;
+    const [first, ...others] = paragraphs;
     return [`**${label}.** ${first}`, ...others];
   });
   return blocks.map((block) => block.replace(LINK, (_, text: string, target: string) => linkTo(text, target)));

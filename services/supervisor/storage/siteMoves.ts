@@ -1,3 +1,4 @@
+import type { RelayerConfig } from "../../../relayer/config/config";
 import { moveFailed, type Move } from "../../../runtime/move/moveToPostgres";
 import { databaseIdOf } from "../../../runtime/sql/postgresUrl";
 import { loadStorages } from "./loadStorages";
@@ -15,9 +16,10 @@ export async function siteMoves(site: SiteConfig): Promise<readonly Move[]> {
  * @throws MOVE_FAILED if the sequencer and the sponsor have the same database. Their stores have the same tables.
  */
 export async function planSiteMove(site: SiteConfig): Promise<readonly Move[]> {
-  const [sequencer, sponsor] = [site.sequencer, site.sponsor.relayer].map((each) =>
-    each !== undefined && "postgres" in each.store ? databaseIdOf(each.store.postgres) : undefined,
-  );
+  const databaseOf = (config: RelayerConfig | undefined): string | undefined =>
+    config !== undefined && "postgres" in config.store ? databaseIdOf(config.store.postgres) : undefined;
+  const sequencer = databaseOf(site.sequencer);
+  const sponsor = databaseOf(site.sponsor.relayer);
   if (sequencer !== undefined && sequencer === sponsor) {
     throw moveFailed("sequencer.postgres: the sequencer needs a database of its own. Create one, and try again.");
   }
