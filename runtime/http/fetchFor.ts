@@ -22,6 +22,11 @@ export const streamingFetcherOf =
   (send: SendRequest) =>
   async (url: string, init: RequestParts & { readonly signal: AbortSignal }): Promise<Response> => {
     const { status, headers = {}, body } = await send(new URL(url), init.signal, init);
+    // `Response` rejects such a status, which would leave the connection open.
+    if (status < 200 || status > 599) {
+      body.destroy();
+      throw new Error(`the server answered with the invalid status ${status}`);
+    }
     const head = { status, headers: headers as Record<string, string> };
     if (!STATUSES_WITHOUT_BODY.includes(status)) return new Response(Readable.toWeb(body) as ReadableStream, head);
     body.resume();

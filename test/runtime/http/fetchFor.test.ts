@@ -38,6 +38,21 @@ describe("serviceFetch", () => {
   });
 });
 
+describe("streamingFetcherOf", () => {
+  it("rejects an invalid status, and closes the connection", async () => {
+    const closed = Promise.withResolvers<void>();
+    const server = await listen((_, response) => {
+      response.once("close", closed.resolve);
+      response.writeHead(600).write("a");
+    });
+    const { signal } = new AbortController();
+    const request = streamingFetcherOf(requestOnce)(server.url, { method: "GET", headers: {}, signal });
+    expect(await request.catch((error: unknown) => error)).to.be.instanceOf(Error);
+    await closed.promise;
+    await server.stop();
+  });
+});
+
 describe("Fetchers and redirects", () => {
   const { signal } = new AbortController();
   const post = { method: "POST", headers: { authorization: "token" }, body: "sent", signal };
