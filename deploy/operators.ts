@@ -16,9 +16,6 @@ export interface ValidatorContracts {
   readonly nodeStaking: ContractTypes["NodeStaking"] | undefined;
 }
 
-/** The value of `NodeKind.Core` in `NodeStaking`. A core node is the BNB stake that a validator needs as collateral. */
-export const CORE_NODE = 1n;
-
 /** A validator's maximum commission, maximum change per update and initial commission, in basis points. */
 export interface CommissionTerms {
   readonly maxCommissionBps: bigint;

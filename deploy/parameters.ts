@@ -1,6 +1,7 @@
 import { id } from "ethers";
 import type { Rotation } from "../protocol/crosschain/header";
 import { sortSigners } from "../protocol/crosschain/quorum";
+import { DAY, HOUR, MINUTE } from "../protocol/durations";
 import { readApplications, type AppParameters } from "./applications";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
 import { BSC_CHAIN_ID, isLocalChain } from "../protocol/chains";
@@ -11,7 +12,6 @@ import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type Lan
 import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
 import { Problems } from "./parameters/problems";
 import { LOCAL_COS_STAKING, MAX_YEARLY_BPS, localRevenue, readCosStaking, readRevenue } from "./parameters/staking";
-import { DAY, HOUR, MINUTE } from "./parameters/time";
 import { LOCAL_START, localToken, readToken } from "./parameters/token";
 import {
   LOCAL_REGISTRY,

@@ -1,9 +1,9 @@
+import { DAY, MINUTE } from "../../protocol/durations";
 import type { StakeGovernor, VestingFactory } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
-import { DAY, MINUTE } from "../parameters/time";
 import { COS } from "../parameters/token";
 
 /** The governor contract's `GovernorRules`, which cannot be changed after deployment. Amounts are in wei of COS. */

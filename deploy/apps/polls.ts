@@ -1,9 +1,9 @@
+import { DAY, HOUR } from "../../protocol/durations";
 import type { Polls } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
-import { DAY, HOUR } from "../parameters/time";
 
 export interface PollParameters {
   /** The maximum length of a poll's registration stage and of its voting stage. They cannot be changed later. */

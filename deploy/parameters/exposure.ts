@@ -1,7 +1,7 @@
+import { DAY } from "../../protocol/durations";
 import { throwInvalid } from "../deploymentError";
 import type { CoreParameters } from "./coreParameters";
 import type { Report } from "./problems";
-import { DAY } from "./time";
 import {
   COS,
   COS_SUPPLY,

@@ -1,8 +1,8 @@
 import { parseEther } from "ethers";
+import { DAY, MINUTE } from "../../protocol/durations";
 import { wholeTokens, type EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import type { Report } from "./problems";
-import { DAY, MINUTE } from "./time";
 import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 import { parseDuration } from "../../protocol/input/duration";
 

@@ -1,8 +1,8 @@
 import { parseEther } from "ethers";
+import { DAY, HOUR, MINUTE } from "../../protocol/durations";
 import type { EnvironmentReader } from "./environment";
 import { readAccount } from "./accounts";
 import type { Report } from "./problems";
-import { DAY, HOUR, MINUTE } from "./time";
 
 /** The parameters of COS staking on the home chain. The contracts call a staking position a pledge. */
 export interface CosStakingParameters {

@@ -1,9 +1,19 @@
 import { parseEther } from "ethers";
+import { DAY } from "../../protocol/durations";
+import { parseTime } from "../../protocol/input/time";
 import { wholeTokens, type EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
 import type { Report } from "./problems";
-import { DAY, isStart } from "./time";
-import { parseTime } from "../../protocol/input/time";
+
+/** The earliest plausible start time, the year 2020. An earlier value is probably a typo. */
+const MIN_START = 1_577_836_800n;
+/** The latest plausible start time, the year 2100. A later value is probably in milliseconds, or a typo. */
+const MAX_START = 4_102_444_800n;
+
+/** Returns true if `seconds` is a plausible start time, as a Unix timestamp in seconds. */
+function isStart(seconds: bigint): boolean {
+  return seconds >= MIN_START && seconds <= MAX_START;
+}
 
 /** COS that vests over time, and its beneficiary. */
 export interface VestingParameters {

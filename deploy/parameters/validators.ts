@@ -1,11 +1,11 @@
 import { parseEther, parseUnits } from "ethers";
 import { counted } from "../../protocol/counted";
+import { DAY, HOUR, MINUTE } from "../../protocol/durations";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { BSC_CHAIN_ID } from "../../protocol/chains";
 import type { Report } from "./problems";
 import { readYearlyBps } from "./staking";
-import { DAY, HOUR, MINUTE } from "./time";
 
 /**
  * The parameters of BNB staking. A stake is called a node, and is either a small cellular node or a large core node.

@@ -1,8 +1,8 @@
 import { parseEther } from "ethers";
 import { defaultMinGasPrice } from "../../protocol/chains";
+import { DAY, MINUTE } from "../../protocol/durations";
 import { DeploymentError } from "../deploymentError";
 import { liveParameters, type DeploymentParameters } from "../parameters";
-import { DAY, MINUTE } from "../parameters/time";
 import type { TrialAccounts } from "./trialAccounts";
 import { RPC_SETTING, TRIAL_CHAIN_ID, TRIAL_NETWORK } from "./trialNetwork";
 

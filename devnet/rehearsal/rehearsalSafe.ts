@@ -1,8 +1,7 @@
 import { JsonRpcProvider } from "ethers";
+import { DAY_SECONDS } from "../../protocol/durations";
 import { executeBatch } from "./safe";
 import { print } from "../../sdk/terminal";
-
-const DAY = 86_400;
 
 /**
  * Executes a Safe Transaction Builder file on the rehearsal chain, signed by the owners of its Safe. It first
@@ -13,7 +12,7 @@ export async function rehearseSafe(path: string, days: number): Promise<void> {
   if (url === undefined) throw new Error("REHEARSAL_NODE is not set. Run: . .data/rehearsal/environment.sh");
   const provider = new JsonRpcProvider(url, undefined, { staticNetwork: true });
   try {
-    if (days > 0) await provider.send("evm_increaseTime", [days * DAY]);
+    if (days > 0) await provider.send("evm_increaseTime", [days * DAY_SECONDS]);
     await executeBatch(await provider.getSigner(0), path);
     print(`executed ${path} and deleted the file`);
   } finally {

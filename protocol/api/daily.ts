@@ -1,7 +1,6 @@
 // The daily challenges of single-player games. See docs/specification/services/web.md#daily-challenges.
 
 export const DAILY_PATH = "/daily";
-export const DAY_MS = 86_400_000;
 
 /** A player's best score of a day. */
 export interface DailyScore {

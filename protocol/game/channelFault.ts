@@ -1,16 +1,7 @@
 import { ZeroAddress, dataLength } from "ethers";
 import type { StateChannelsAbi } from "../abi/stateChannels";
 import type { ErrorName } from "../contractAbi";
-import {
-  channelDomain,
-  channelId,
-  initialState,
-  stateDigest,
-  type Channel,
-  type ChannelState,
-  type ChannelVenue,
-  type SignedState,
-} from "./channel";
+import { channelId, initialState, type Channel, type ChannelState, type ChannelVenue } from "./channel";
 import { MAX_STATE_BYTES } from "./gameCall";
 import { recoverSigner } from "../crosschain/header";
 
@@ -119,19 +110,4 @@ export function signaturesFault(
     }
   });
   return isSigned ? undefined : "NotSignedBy";
-}
-
-/**
- * Validates a channel state and its signatures. Returns the name of the error if the contract would reject them, or
- * undefined if they are valid.
- */
-export function signedStateFault(
-  channel: Channel,
-  venue: ChannelVenue,
-  { state, signatures }: SignedState,
-): ChannelFault | undefined {
-  const fault = stateFault(channel, venue, state);
-  if (fault !== undefined) return fault;
-  if (state.version === 0n) return signatures.length === 0 ? undefined : "SignatureBytes";
-  return signaturesFault(channel, stateDigest(state, channelDomain(venue)), signatures);
 }

@@ -1,6 +1,7 @@
 import { isTestChain } from "../../protocol/chains";
 import { within } from "../../runtime/async/abort";
-import { isLoopback, publicRequest, serverRequest } from "../../runtime/http/httpRequest";
+import { publicRequest, serverRequest } from "../../runtime/http/httpRequest";
+import { isLoopback } from "../../runtime/http/outbound/outboundProxy";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 
 /** Timeout for a peer's response. */

@@ -6,7 +6,7 @@ import { ConnectionPool, type HttpResponse } from "./outbound/connectionPool";
 import { basicAuthorization, isLoopback } from "./outbound/outboundProxy";
 import { PrivateIpError, isPrivateIp, isPublicIp, publicLookup } from "./publicIp";
 
-export { isLoopback, type HttpResponse };
+export type { HttpResponse };
 
 /** Thrown when a response exceeds the caller's size limit. */
 export class ResponseTooLargeError extends Error {

@@ -1,5 +1,6 @@
 import type { GridParcel } from "../../protocol/api/grid";
 import type { FileServerStatus, NamedBy } from "../../protocol/api/fileServerApi";
+import { HOUR_MS, MINUTE_MS } from "../../protocol/durations";
 import type { FileId } from "../../protocol/files/cid";
 import { Notifier } from "../../runtime/async/notifier";
 import { repeat } from "../../runtime/async/loop";
@@ -24,8 +25,6 @@ import type { Bucket } from "./store/bucket";
 import { FileStore } from "./store/fileStore";
 import { Torrents } from "./torrent/torrents";
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
 /**
  * The delay between two reloads of the catalog's lists from the indexer, in milliseconds. Each pair has a minimum delay
  * and a delay per page of the lists, of which the larger result applies. `idle` is the normal case, and `hinted`

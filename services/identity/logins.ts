@@ -12,6 +12,7 @@ import {
   type ProviderResponse,
   type ProviderName,
 } from "../../protocol/api/identity";
+import { DAY_SECONDS } from "../../protocol/durations";
 import { recipientOf } from "../../protocol/game/redirects";
 import type { Client } from "../../runtime/http/client";
 import { subscriberOf } from "../../runtime/http/clientIp";
@@ -22,7 +23,6 @@ import type { Records } from "./records";
 import type { Secrets } from "./secrets";
 import type { Upstreams } from "./upstreams";
 
-const DAY_SECONDS = 86_400;
 const LOG_SECONDS = 90 * DAY_SECONDS;
 /** A binding (the link between an account and a Google or Apple login) expires after being unused for this long. */
 const BINDING_SECONDS = 730 * DAY_SECONDS;

@@ -1,10 +1,10 @@
 import { toQuantity } from "ethers";
+import { DAY_MS } from "../../protocol/durations";
 import type { Clock } from "../../runtime/ports";
 import { gasLimitFor } from "../../runtime/txManager/fees/gasLimit";
 import { requireGasBalance, type KeeperDeps } from "./job";
 import { revenueMinimum } from "./revenueMinimum";
 
-const DAY_MS = 86_400_000;
 /** Pause between two checks. Revenue that could not be forwarded is tried again at the next check. */
 const CHECK_MS = 3_600_000;
 /** Maximum number of transactions per contract, token and day. Nobody reimburses their gas. */

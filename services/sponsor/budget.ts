@@ -1,10 +1,9 @@
 import { sql } from "kysely";
+import { DAY_MS } from "../../protocol/durations";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import type { SponsorConfig } from "./sponsorConfig";
 import { GWEI, gweiOf, type SponsorDb } from "./sponsorTables";
-
-const DAY_MS = 86_400_000;
 
 /**
  * The categories of the sponsor's spending. Each has its own budget, so that gifts can never use up the accounts

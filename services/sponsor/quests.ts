@@ -1,4 +1,5 @@
 import { hexlify } from "ethers";
+import { HOUR_MS } from "../../protocol/durations";
 import type { ProvenLeaf } from "../../relayer/layer2/replica/replica";
 import type { Returned } from "../../protocol/contractAbi";
 import { GAME_RULES } from "../../protocol/abi/gameRules";
@@ -36,7 +37,6 @@ const MAX_STEPS = 20;
  */
 const MAX_SEATS = 8;
 const AT_ONCE = 4;
-const HOUR_MS = 3_600_000;
 /** Time for which a player's counted games are stored. */
 const RETENTION_MS = 90 * 24 * HOUR_MS;
 const RETRY_MS = 5_000;

@@ -3,6 +3,7 @@ import { createChallenge, verifySolution, type Challenge } from "altcha-lib";
 import { deriveKey } from "altcha-lib/algorithms/pbkdf2";
 import { LRUCache } from "lru-cache";
 import { CHALLENGE_SECONDS, CLIENT_SUBJECT, CLIENT_TOKEN_SECONDS, type TokenSolution } from "../../protocol/api/tokens";
+import { DAY_SECONDS } from "../../protocol/durations";
 import type { Client } from "../../runtime/http/client";
 import { subscriberOf } from "../../runtime/http/clientIp";
 import { HttpError, rateLimited } from "../../runtime/http/httpError";
@@ -11,7 +12,6 @@ import { Tokens } from "../../runtime/http/tokens";
 import type { Clock } from "../../runtime/ports";
 import type { WebConfig } from "./webConfig";
 
-const DAY_SECONDS = 86_400;
 /** PBKDF2 iterations of one attempt. Issuing a challenge costs the server one attempt, and verifying it costs none. */
 const ITERATIONS = 1_000;
 /** The factor by which challenges get harder once an IP address has bought its daily number of tokens. */

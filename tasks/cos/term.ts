@@ -1,11 +1,9 @@
+import { DAY, HOUR } from "../../protocol/durations";
 import { parseDuration } from "../../protocol/input/duration";
 import { tryParse } from "../../protocol/input/inputError";
 import { cleanText } from "../../protocol/input/text";
 import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { TaskError } from "../taskError";
-
-const DAY = 86_400n;
-const HOUR = 3_600n;
 
 /** Finds the lock period that `--term` names: "90" or "90d" for days, "1h" for hours, or "open" for a flexible position. */
 export function parseTerm(periods: readonly LockPeriod[], value: string): LockPeriod {

@@ -1,5 +1,6 @@
 import { id as hashOf } from "ethers";
 import { task } from "hardhat/config";
+import { DAY } from "../../protocol/durations";
 import { formatTime } from "../explain";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
@@ -11,8 +12,6 @@ interface CertifyArgs extends RoleArgs {
   readonly days: string;
   readonly subject: string;
 }
-
-const DAY = 86_400n;
 
 withRoleParams(task("qsc:certify", "Certifies an account as an issuer, which allows it to create tokens"))
   .addParam("issuer", "Account to certify")

@@ -3,6 +3,7 @@ import { Interface, ZeroAddress, dataLength, type Result } from "ethers";
 import { grantsOf } from "../../deploy/roles/grants";
 import { ADMIN_ROLE } from "../../deploy/roles/roles";
 import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
+import { DAY } from "../../protocol/durations";
 import { scheduleOf } from "../../runtime/chain/scheduleOf";
 import { taskCommand } from "../../runtime/hints";
 import { isRejectedCall } from "../../sdk/chain/rpcErrors";
@@ -15,7 +16,6 @@ import type { Call } from "../transactions/submit";
 import type { RestrictedFunction } from "./functions";
 import { knownAccounts } from "./roleMember";
 
-const DAY = 86_400n;
 const MAX_HALT_LEAD_DAYS = 90n;
 const MAX_FUNDING_DAYS = 3_650n;
 const MAX_DELAY_DAYS = 365n;

@@ -4,6 +4,7 @@ import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { Explorer } from "../../deploy/publish/explorer";
 import { publishSources, type PublishedSource, type SourceSubject } from "../../deploy/publish/publishSources";
 import { explorerUrlOf } from "../../protocol/chains";
+import { MINUTE_MS } from "../../protocol/durations";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, type Session } from "../session";
 import { withCommonParams, type BuildArgs } from "../taskParams";
@@ -20,7 +21,6 @@ export interface PublishArgs extends BuildArgs {
 export const DEFAULT_PUBLISH_ARGS: PublishArgs = { minutes: 5, rate: 2.5 };
 
 const POLL_MS = 3_000;
-const MINUTE_MS = 60_000;
 
 export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withCommonParams(definition, "sources")

@@ -4,8 +4,8 @@ import { NETWORK_KEYS, networkSettings } from "../../deploy/networkFile";
 import { liveParameters } from "../../deploy/parameters";
 import type { Environment } from "../../deploy/parameters/environment";
 import { checkExposure, exposureOf } from "../../deploy/parameters/exposure";
-import { DAY } from "../../deploy/parameters/time";
 import { COS, COS_SUPPLY } from "../../deploy/parameters/token";
+import { DAY } from "../../protocol/durations";
 import { thrownBy } from "../support/expectError";
 
 const NOW = 1_800_000_000n;

@@ -6,12 +6,13 @@ import hre, { ethers } from "hardhat";
 import { Wallet, id, parseEther } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { CORE_NODE, consentOf } from "../../deploy/operators";
+import { consentOf } from "../../deploy/operators";
 import type { MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { NodeStakingClient } from "../../sdk/staking/nodeStakingClient";
 import { addressesOf } from "../../tasks/openDeployment";
 import { findCoreNode } from "../../deploy/operators";
+import { KIND } from "../support/contracts/staking";
 import { rejection } from "../support/expectError";
 import { openSession, type Session } from "../../tasks/session";
 import { register } from "../../tasks/validator/register";
@@ -47,8 +48,8 @@ async function running(): Promise<ValidatorsFixture> {
   const owner = (await ethers.getSigners())[CANDIDATE]!;
   // Cellular places open first.
   while (!(await nodeStaking.coreOpen())) await nodeStaking.connect(owner).pledge(0, 0, { value: parseEther("1") });
-  const position = await nodeStaking.connect(owner).pledge.staticCall(CORE_NODE, 0, { value: parseEther("100") });
-  await nodeStaking.connect(owner).pledge(CORE_NODE, 0, { value: parseEther("100") });
+  const position = await nodeStaking.connect(owner).pledge.staticCall(KIND.core, 0, { value: parseEther("100") });
+  await nodeStaking.connect(owner).pledge(KIND.core, 0, { value: parseEther("100") });
   return { file, folder: dirname(file), deployment, candidate: owner.address, position };
 }
 
@@ -160,7 +161,7 @@ describe("validator:* tasks", () => {
       expect((await rejection(findCoreNode(client, address, 2n))).message).to.contain("--position");
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
-        await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
+        await nodes.connect(await ethers.getSigner(address)).pledge(KIND.core, 0, { value: parseEther("100") });
         expect(await errorMessageOf(run(fixture.file, "validator:register", args))).to.contain(
           "has a pending transaction",
         );

@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
 import type { DeploymentParameters } from "../../deploy/parameters";
-import { DAY, HOUR } from "../../deploy/parameters/time";
 import { deployLocalNetwork, type LocalNetwork } from "../../devnet/network";
 import type { RelayerProcess } from "../../devnet/relayerProcess";
 import { createLinkedToken, type LinkedToken } from "../../devnet/tokens";
+import { DAY, HOUR } from "../../protocol/durations";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { record } from "./record";
 import { growthExcesses, summarize } from "./soak/growth";

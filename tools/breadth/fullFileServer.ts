@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { toBeHex } from "ethers";
+import { HOUR_MS } from "../../protocol/durations";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { diskBucket } from "../../services/files/store/diskBucket";
 import { FileServerScene, signal } from "../../test/support/fileServerScene";
@@ -11,7 +12,6 @@ import type { Fixture, Row } from "./row";
 const FILES_PER_ACCOUNT = 20;
 const REQUESTS = 10;
 const BLOCK_BYTES = 4_096;
-const HOUR_MS = 3_600_000;
 const BUDGET = { longestStepMs: 50 };
 
 /** The entries of a route, which the web server passes on to the file server. */

@@ -2,6 +2,7 @@ import { mine } from "@nomicfoundation/hardhat-network-helpers";
 import { BrowserProvider, ZeroAddress, ZeroHash } from "ethers";
 import { ethers, network } from "hardhat";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { DAY_SECONDS } from "../../protocol/durations";
 import { findMessage } from "../../sdk/bridge/findMessage";
 import { GovernanceClient } from "../../sdk/exports/governance";
 import { RuleBook } from "../../sdk/rules/ruleBook";
@@ -15,7 +16,6 @@ import { clientCostOf, ratioOf } from "./costs";
 import { useNewUser } from "./newUser";
 import type { Fixture, Row, Run } from "./row";
 
-const DAY_SECONDS = 86_400;
 /** The blocks between a task's first run and its second. */
 const HOUR_BLOCKS = 3_600;
 const TERMS = {

@@ -1,6 +1,7 @@
 import { join, relative, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet } from "ethers";
+import { MINUTE_MS } from "../../protocol/durations";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { ACCOUNTS, type LocalChain } from "../../devnet/network";
 import { INTERRUPTED, runAndExit } from "../../devnet/runAndExit";
@@ -41,7 +42,6 @@ const POLL_MS = 1_000;
 /** Block time during deployment. */
 const SETTING_UP_SECONDS = 0.5;
 const PROGRESS_MS = 5_000;
-const MINUTE_MS = 60_000;
 const RESTART_MS = 120_000;
 /** Indices of otherwise unused accounts of the node's mnemonic. */
 const FORGER = 9;

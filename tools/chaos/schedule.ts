@@ -1,3 +1,4 @@
+import { HOUR_MS } from "../../protocol/durations";
 import { Random } from "../../test/support/random";
 import type { Fault } from "../../test/support/endpoints/faultyEndpoint";
 
@@ -90,7 +91,6 @@ export const MAX_UNDONE = 4;
  * its nonce.
  */
 const LATEST_RECEIPT = 25;
-const HOUR_MS = 3_600_000;
 /** Upper bound of the minimum tip that a `highMinTip` fault sets, in gwei. It is below a relayer's fee limit. */
 const MAX_GWEI = 60;
 

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { segmentShare } from "../../deploy/parameters/followerShare";
+import { DAY_SECONDS } from "../../protocol/durations";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { WHOLE_CLOCK } from "../../relayer/layer2/sequencer/quotas/costs";
@@ -12,7 +13,6 @@ import { code } from "../docs/blocks";
 import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
 import { peerParts } from "./peers";
 
-const DAY_SECONDS = 86_400;
 /** BSC's minimum gas price of 0.05 gwei, in BNB. */
 const BNB_PER_GAS = 5e-11;
 const SLOWEST_SHOWN = 5;

@@ -2,10 +2,10 @@ import { toBeHex } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { PHASE_SECONDS, exposureOf, percentOfSupply } from "../../deploy/parameters/exposure";
-import { DAY } from "../../deploy/parameters/time";
 import { COS, LOCAL_START, RESERVES, VESTING_GROUPS, groupShareOf, readToken } from "../../deploy/parameters/token";
 import type { TokenParameters } from "../../deploy/parameters/token";
 import { counted } from "../../protocol/counted";
+import { DAY } from "../../protocol/durations";
 import { capital, fenced } from "../docs/blocks";
 import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
 

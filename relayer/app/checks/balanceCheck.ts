@@ -1,12 +1,12 @@
 import { formatEther } from "ethers";
 import { nativeSymbolOf } from "../../../protocol/chains";
+import { HOUR_MS } from "../../../protocol/durations";
 import type { Clock } from "../../../runtime/ports";
 import { RESERVE_GAS } from "../../../runtime/txManager/fees/gasLimit";
 import type { BalanceRepository, BalanceSample } from "../../store/repositories/balanceRepository";
 import type { ChainAccess } from "../chainAccess";
 import { onChain, problemIf, type StateCheck } from "./stateCheck";
 
-const HOUR_MS = 3_600_000;
 /** The rate of spending is averaged over this time, which evens out the daily cycle of traffic. */
 const WINDOW_MS = 24 * HOUR_MS;
 /** The rate is unknown until the balance has been observed for this long. */

@@ -1,6 +1,7 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { nativeSymbolOf } from "../../../protocol/chains";
+import { DAY } from "../../../protocol/durations";
 import { LogHistory } from "../../../runtime/chain/logs/logHistory";
 import { isoTime } from "../../../runtime/isoTime";
 import type { RelayerConfig } from "../../config/config";
@@ -9,7 +10,7 @@ import { ChainAccess } from "../chainAccess";
 import type { OwnAccounts } from "../status/relayerStatus";
 import { figuresOf, type CostFigures, type SenderCost } from "./costFigures";
 import { readEarnings, type Earnings } from "./earnings";
-import { DAY_SECONDS, dayOf, findPeriod, reasonOf, type Gap, type Period } from "./period";
+import { dayOf, findPeriod, reasonOf, type Gap, type Period } from "./period";
 import { readSpending, type Spending } from "./spending";
 
 export interface DayCosts extends CostFigures {
@@ -132,7 +133,7 @@ function byDay(
   for (let day = dayOf(period.from); day <= dayOf(period.to); day++) {
     const open = gaps.filter(({ from, to }) => dayOf(from) <= day && day <= dayOf(to));
     const figures = figuresOf(costsOn.get(day) ?? [], creditsOn.get(day) ?? [], open);
-    days.push({ day: isoTime(day * DAY_SECONDS).slice(0, 10), ...figures });
+    days.push({ day: isoTime(day * DAY).slice(0, 10), ...figures });
   }
   return days;
 }

@@ -1,10 +1,9 @@
+import { DAY } from "../../../protocol/durations";
 import type { LogHistory } from "../../../runtime/chain/logs/logHistory";
 import type { BlockRange } from "../../../sdk/chain/logs/logFilter";
 import { describeError } from "../../../runtime/errors";
 import { withoutCredentials } from "../../../runtime/secretUrl";
 import type { ChainAccess } from "../chainAccess";
-
-export const DAY_SECONDS = 86_400n;
 
 /** The Unix seconds `from` to `to`, inclusive. */
 export interface TimeRange {
@@ -26,7 +25,7 @@ export interface Gap extends TimeRange {
 }
 
 /** Returns a UTC day as the number of days since 1970. */
-export const dayOf = (time: bigint): bigint => time / DAY_SECONDS;
+export const dayOf = (time: bigint): bigint => time / DAY;
 
 export const reasonOf = (error: unknown): string => withoutCredentials(describeError(error));
 

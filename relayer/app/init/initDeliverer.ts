@@ -5,7 +5,7 @@ import { isBsc, isLocalChain, isTestChain } from "../../../protocol/chains";
 import type { ChainEndpoint } from "../../../runtime/config/endpointRules";
 import { configError } from "../../../runtime/config/settings";
 import { documentLink, taskCommand } from "../../../runtime/hints";
-import { isLoopback } from "../../../runtime/http/httpRequest";
+import { isLoopback } from "../../../runtime/http/outbound/outboundProxy";
 import type { ChainConfig } from "../../config/config";
 import { readDeploymentFile } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";

@@ -1,10 +1,9 @@
 import type { Standings } from "../../../protocol/api/indexerApi";
+import { DAY_SECONDS } from "../../../protocol/durations";
 import { isProvisional, pairKeysOf } from "../../../protocol/progress/standings";
 import type { Changes } from "../changes";
 import { sortable, type Entities } from "../entities";
 import type { IndexerStore } from "../indexerStore";
-
-export const DAY_SECONDS = 86_400;
 
 type Rating = Entities["rating"];
 

@@ -1,6 +1,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { sql } from "kysely";
 import type { Filter } from "nostr-tools/filter";
+import { DAY_MS } from "../../../protocol/durations";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/nostr/chat";
 import { tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
 import type { Client } from "../../../runtime/http/client";
@@ -20,7 +21,6 @@ import {
   type Row,
 } from "./eventTables";
 
-const DAY_MS = 86_400_000;
 /** Maximum number of events returned for one filter. */
 const MAX_ROWS = 100;
 

@@ -5,7 +5,7 @@ import type { ChainConfig } from "../../../relayer/config/config";
 import { TOTAL_CALLS_PER_SECOND, type VisitorRpcConfig } from "../../../runtime/chain/endpoints/visitorRpc";
 import { endpointOf, type ChainEndpoint } from "../../../runtime/config/endpointRules";
 import { documentLink } from "../../../runtime/hints";
-import { isLoopback } from "../../../runtime/http/httpRequest";
+import { isLoopback } from "../../../runtime/http/outbound/outboundProxy";
 
 /** The most RPC calls per second that visitors get from a provider that the site cannot do without. */
 export const SHARED_CALLS_PER_SECOND = 20;

@@ -1,9 +1,10 @@
 import { hashMessage } from "ethers";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
-import { DAILY_PATH, DAY_MS, runMessage, type Leaderboard, type RunSubmission } from "../../../protocol/api/daily";
+import { DAILY_PATH, runMessage, type Leaderboard, type RunSubmission } from "../../../protocol/api/daily";
 import { isSinglePlayer, type GameWithRules } from "../../../protocol/api/hostedGames";
 import { isLocalChain } from "../../../protocol/chains";
+import { DAY_MS } from "../../../protocol/durations";
 import { RUN_LIMITS } from "../../../protocol/game/runs";
 import { isHexBytes } from "../../../protocol/hex";
 import { isGuest } from "../../../protocol/layer2/guest";

@@ -1,5 +1,6 @@
 import { task } from "hardhat/config";
 import type { ProposalCall } from "../../../protocol/apps/governance/proposal";
+import { DAY } from "../../../protocol/durations";
 import { taskCommand } from "../../../runtime/hints";
 import { formatTime } from "../../explain";
 import { parseAmount, parseDuration } from "../../parseValues";
@@ -13,8 +14,6 @@ import { formatCalls, functionOf, openGovernor, type Governed } from "./proposal
 import { receiverOf } from "../../receivers";
 import { requireCallReceiver } from "../../role/callReceiver";
 import { requireNoOwnTask, reviewTypedCall } from "../../role/irreversibleCalls";
-
-const DAY_SECONDS = 86_400n;
 
 interface ProposeArgs extends CommonArgs {
   readonly calls: string;
@@ -85,7 +84,7 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
     const governed = await openGovernor(session);
     const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
     const amount = parseAmount("amount", args.amount, 18, "COS");
-    const vestingSeconds = parseDuration("vesting-days", args.vestingDays, "days") * DAY_SECONDS;
+    const vestingSeconds = parseDuration("vesting-days", args.vestingDays, "days") * DAY;
     const call = governed.governance.grantCall({ receiver, amount, vestingSeconds, purpose: args.purpose });
     await rehearse(session, call.to, { to: call.to, data: call.data });
     // The timestamp makes the description unique. Identical calls and descriptions give the same proposal ID, which can

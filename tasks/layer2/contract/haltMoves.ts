@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { DAY } from "../../../protocol/durations";
 import { formatTime } from "../../explain";
 import { loadDeployed } from "../../openDeployment";
 import { parseDuration, parseTime } from "../../parseValues";
@@ -11,8 +12,6 @@ interface HaltArgs extends RoleArgs {
   readonly start: string;
   readonly days: string;
 }
-
-const DAY = 86_400n;
 
 withRoleParams(task("layer2:halt-moves", "Announces a halt of game moves on layer 2, which cannot be cancelled"))
   .addParam("start", "Time at which the halt begins: Unix seconds, or a time such as 2027-01-31T12:00:00Z")

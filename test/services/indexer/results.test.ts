@@ -1,9 +1,9 @@
 import { expect } from "chai";
+import { DAY_SECONDS } from "../../../protocol/durations";
 import { ratingsAfter } from "../../../protocol/progress/rating";
 import { Changes } from "../../../services/indexer/changes";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { recordResults, type Ending } from "../../../services/indexer/layer2/results";
-import { DAY_SECONDS } from "../../../services/indexer/layer2/standings";
 
 describe("Indexer: player ratings", () => {
   let store: IndexerStore;

@@ -1,8 +1,7 @@
 import { percentile } from "../../../devnet/traffic/observer";
+import { MINUTE_SECONDS } from "../../../protocol/durations";
 import type { Purpose, Step } from "./contestant";
 import type { CountedRequest } from "./requestMeter";
-
-const MINUTE_SECONDS = 60;
 
 /** A mined transaction of a relayer. */
 export interface RelayTransaction extends Purpose {

@@ -1,3 +1,4 @@
+import { DAY_MS } from "../../../../protocol/durations";
 import type { Clock } from "../../../../runtime/ports";
 import type { Priority } from "../batches/workBudget";
 import { isSeat } from "./source";
@@ -42,7 +43,6 @@ const FREE: Quota = ["free", WHOLE_CLOCK / 2];
 const SPONSORED_CLOCK = WHOLE_CLOCK / 4;
 /** Maximum number of token buckets held in memory. The least recently used bucket is evicted first. */
 const MAX_BUCKETS = 100_000;
-const DAY_MS = 86_400_000;
 
 /** Parties whose quotas a transaction may use. */
 export interface Payer {

@@ -7,12 +7,17 @@ import type {
   Roles,
   Supply,
 } from "../../../../protocol/api/indexerApi";
+import { DAY_SECONDS, MINUTE_SECONDS } from "../../../../protocol/durations";
 import { MIN_SIGNERS, countActive, type Entities } from "../../entities";
 
-const MINUTE = 60;
-const DAY = 86_400;
 /** Thresholds in seconds, after which each kind of activity is reported as late. */
-const LATE = { indexer: 30, chain: 30 * MINUTE, message: 5 * MINUTE, queue: 15 * MINUTE, batch: 10 * MINUTE } as const;
+const LATE = {
+  indexer: 30,
+  chain: 30 * MINUTE_SECONDS,
+  message: 5 * MINUTE_SECONDS,
+  queue: 15 * MINUTE_SECONDS,
+  batch: 10 * MINUTE_SECONDS,
+} as const;
 /** Three quarters of the messages that a lane may have in flight. */
 const NEARLY_FULL = 0.75 * MAX_IN_FLIGHT;
 const LEVELS = ["halted", "late", "low", "notice"];
@@ -167,8 +172,8 @@ function* ofChains({ now, chains, roles, supplies }: Overview): Found {
     if (read !== undefined && epoch !== undefined) {
       const { validUntil } = epoch;
       if (validUntil < read.time) yield ["EPOCH_OVER", { chain }, validUntil];
-      else if (validUntil - DAY < read.time) {
-        yield ["EPOCH_ENDING", { chain, time: dateOf(validUntil) }, validUntil - DAY];
+      else if (validUntil - DAY_SECONDS < read.time) {
+        yield ["EPOCH_ENDING", { chain, time: dateOf(validUntil) }, validUntil - DAY_SECONDS];
       }
     }
     for (const { call, from } of roles.find((each) => each.chainId === chainId)?.scheduled ?? []) {
@@ -233,7 +238,7 @@ function* ofStakes({ entities: { validators, rewards = {}, shortSince } }: Overv
   const active = countActive(validators.validators);
   if (active < MIN_SIGNERS) yield ["SIGNERS_FEW", { count: `${active}` }, shortSince?.signers];
   for (const [contract, end] of Object.entries(rewards)) {
-    if (end === 0 || end - 14 * DAY > validators.time) continue;
-    yield ["REWARDS_ENDING", { contract, time: dateOf(end) }, end - 14 * DAY];
+    if (end === 0 || end - 14 * DAY_SECONDS > validators.time) continue;
+    yield ["REWARDS_ENDING", { contract, time: dateOf(end) }, end - 14 * DAY_SECONDS];
   }
 }

@@ -1,16 +1,16 @@
 import { ZeroAddress } from "ethers";
 import { DEADLINE_PATHS } from "../../../../protocol/api/deadlines";
+import { DAY_SECONDS } from "../../../../protocol/durations";
 import { deadlineRoute } from "../../api/queries/deadlines";
 import { newestEvent } from "../../api/queries/events";
 import type { IndexerStore } from "../../indexerStore";
 import type { Route } from "../../route";
 import { WINDOW_SECONDS } from "./savingsHandlers";
 
-const DAY = 86_400;
 /** Mirrors `NOTICE_SECONDS` in `SavingsModule`. */
-const NOTICE_SECONDS = 7 * DAY;
+const NOTICE_SECONDS = 7 * DAY_SECONDS;
 /** Mirrors `ADMIN_DELAY_SECONDS` in `SavingsModule`, which is also the longest delay of a payment. */
-const ADMIN_DELAY_SECONDS = 30 * DAY;
+const ADMIN_DELAY_SECONDS = 30 * DAY_SECONDS;
 
 /** Returns the savings key of a Safe, unless the Safe is not known to be genuine. */
 async function keyOf(store: IndexerStore, safe: string): Promise<string | undefined> {
@@ -39,7 +39,7 @@ export const SAVINGS_DEADLINE_ROUTES: readonly Route[] = [
       if (holder === undefined || newOwner === ZeroAddress || (checkIn?.key ?? "") > key) return undefined;
       // Until all partners have voted, the recovery is at least the notice period away.
       const endsAt = Number(readyAt) || time + NOTICE_SECONDS;
-      const id = `${safe} ${partner} ${readyAt !== "0"} ${Math.floor(time / DAY)}`;
+      const id = `${safe} ${partner} ${readyAt !== "0"} ${Math.floor(time / DAY_SECONDS)}`;
       return { id, kind: "recovery", subject: safe, accounts: [holder], endsAt };
     },
   }),

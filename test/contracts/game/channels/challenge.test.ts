@@ -3,7 +3,7 @@ import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
 import { concat, type Wallet } from "ethers";
 import { channelDomain, closeDigest, stateDigest, type ChannelState } from "../../../../protocol/game/channel";
-import { signedStateFault, type ChannelFault } from "../../../../protocol/game/channelFault";
+import type { ChannelFault } from "../../../../protocol/game/channelFault";
 import { mined } from "../../../../sdk/chain/mined";
 import { signDigest } from "../../../support/contracts/crosschain";
 import {
@@ -18,6 +18,7 @@ import {
   struct,
   type ChannelFixture,
 } from "../../../support/contracts/stateChannels";
+import { signedStateFault } from "../../../support/games/signedStateFault";
 
 const U64_MAX = (1n << 64n) - 1n;
 const NOTHING = `0x${"00".repeat(32)}`;

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
-import { DAY_MS } from "../../../../protocol/api/daily";
+import { DAY_MS } from "../../../../protocol/durations";
 import { run } from "../../../support/processes/installedPackage";
 import { createGame, openStudio, startCommand } from "../../../support/processes/studio";
 import { audit, picture } from "../audit";

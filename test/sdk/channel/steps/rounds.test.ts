@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { stateDigest, channelDomain, type SignedState } from "../../../../protocol/game/channel";
-import { signedStateFault } from "../../../../protocol/game/channelFault";
 import { codeOf } from "../../../support/failures";
 import { heapOf, take } from "../../../support/games/countdown";
 import {
@@ -14,6 +13,7 @@ import {
   table,
   type Party,
 } from "../../../support/games/channelPlayers";
+import { signedStateFault } from "../../../support/games/signedStateFault";
 import { until } from "../../../support/until";
 
 const SETUP = "0x05";

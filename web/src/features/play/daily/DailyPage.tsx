@@ -1,7 +1,8 @@
 import "../play.css";
 import { useLocation } from "preact-iso/router";
-import { DAY_MS, type DailyScore, type Leaderboard } from "../../../../../protocol/api/daily";
+import { type DailyScore, type Leaderboard } from "../../../../../protocol/api/daily";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import { DAY_MS } from "../../../../../protocol/durations";
 import { PlayerLink } from "../../../account/PlayerLink";
 import { fileUrl, localize } from "../../../chain/games";
 import { Starting } from "../../../chain/Starting";

@@ -1,4 +1,4 @@
-import { DAY_MS } from "../../../../../protocol/api/daily";
+import { DAY_MS } from "../../../../../protocol/durations";
 import { i18n } from "../../../ui/language";
 
 /** Formats a challenge's day. It is the UTC date, so that players in all time zones call a challenge the same. */
