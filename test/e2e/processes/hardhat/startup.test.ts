@@ -11,7 +11,7 @@ const REPOSITORY = resolve(__dirname, "../../../..");
 function createProject(): string {
   const folder = temporaryFolder("tasks-");
   symlinkSync(join(REPOSITORY, "node_modules"), join(folder, "node_modules"), "junction");
-  for (const path of ["tsconfig.json", "package.json", "tools/hardhat"]) {
+  for (const path of ["tsconfig.json", "package.json", "tools/hardhat", "tasks/hardhatPositionals.ts"]) {
     cpSync(join(REPOSITORY, path), join(folder, path), { recursive: true });
   }
   const files = {
