@@ -1,5 +1,4 @@
 import { ZeroAddress, hashMessage, hexlify } from "ethers";
-import { DAY_SECONDS } from "../../protocol/durations";
 import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../errors";
 import type { Signatures } from "../keys/channelKey";
@@ -17,6 +16,7 @@ import { requestAccount, tryGift } from "./sponsor";
 
 /** The layer 2 asset ID of BNB. */
 const ASSET = 0;
+const DAY_SECONDS = 86_400;
 const KEY_DAYS = 30;
 /** A session key's budget, as a number of wagers. After that many, the owner has to renew the key. */
 export const BUDGET_WAGERS = 5n;

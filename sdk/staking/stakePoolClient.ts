@@ -1,5 +1,4 @@
 import { COS_STAKING, type COSStakingAbi } from "../../protocol/abi/cosStaking";
-import { DAY } from "../../protocol/durations";
 import { BoundContract, type ChainReader } from "../chain/boundContract";
 import { revertName, type KnownErrors, type PreparedCall } from "../chain/preparedCall";
 import type { KnownContract, Payment } from "../receivers/receiverRule";
@@ -10,6 +9,7 @@ export const NEVER = 2n ** 64n - 1n;
 
 /** The number of expired positions that one update settles: `StakePool.MAX_STEPS`. */
 const MAX_STEPS = 100;
+const DAY_SECONDS = 86_400n;
 
 /** A pool's rewards and totals, as of the pool's last transaction. Times are in Unix seconds. */
 export interface PoolState {
@@ -162,7 +162,7 @@ export abstract class StakePoolClient {
       this.pool.read("paidRate", []),
       this.pool.read("totalWeight", []),
     ]);
-    return to === 0n ? (paidRate * DAY * weight) / totalWeight : 0n;
+    return to === 0n ? (paidRate * DAY_SECONDS * weight) / totalWeight : 0n;
   }
 
   /** Returns true if the pool has left part of its reward budget unpaid, or is doing so now. See `prepareSweep`. */

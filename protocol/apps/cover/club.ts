@@ -1,9 +1,8 @@
-import { DAY } from "../../durations";
-
 /*
  * Mirrors the rules of the `Mutual` contract, for display in the web app and in Hardhat tasks. Times are Unix seconds.
  */
 
+const DAY = 86_400n;
 /** The value of `leavesAt` for a member that has not given notice to leave. */
 const NEVER = 2n ** 40n - 1n;
 

@@ -1,6 +1,5 @@
 import { formatUnits, parseUnits, toUtf8Bytes } from "ethers";
 import * as z from "zod";
-import { DAY_SECONDS } from "../../durations";
 import { parseAmount, parsePercent, parseWhole } from "../../input/amount";
 import { parseDocument } from "../../input/document";
 import { parseDuration } from "../../input/duration";
@@ -14,6 +13,7 @@ import type { Allocation } from "../../token/allocation";
 const MAX_ALLOCATIONS = 16;
 /** The maximum length of a label that the `Distributions` contract accepts. */
 const MAX_LABEL_BYTES = 40;
+const DAY_SECONDS = 86_400;
 const SHARE_DECIMALS = 6;
 const WHOLE = parseUnits("100", SHARE_DECIMALS);
 

@@ -1,6 +1,6 @@
 import "../play.css";
 import { useLocation } from "preact-iso/router";
-import { type DailyScore, type Leaderboard } from "../../../../../protocol/api/daily";
+import type { DailyScore, Leaderboard } from "../../../../../protocol/api/daily";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import { DAY_MS } from "../../../../../protocol/durations";
 import { PlayerLink } from "../../../account/PlayerLink";
