@@ -10,7 +10,10 @@ import type { NostrConfig } from "./nostrConfig";
 
 const TIMEOUT_MS = 4_000;
 const MAX_RESPONSE_BYTES = 524_288;
-/** Maximum number of pages of items that are read for one owner on layer 2. */
+/**
+ * Maximum number of pages of items that are read for one owner on layer 2. An owner with more items may have to
+ * withdraw a ticket to layer 1 before the key server finds it.
+ */
 const MAX_PAGES = 8;
 
 const read = fetcherOf(

@@ -26,7 +26,7 @@ const MAX_ROWS = 100;
 
 /**
  * A NIP-01 filter with an optional `before` cursor. If `before` is set, events are paged by order of arrival instead of
- * by timestamp.
+ * by timestamp. `limit` then selects the page first, and `since` and `until` filter that page.
  */
 export type EventFilter = Filter & { readonly before?: number };
 
