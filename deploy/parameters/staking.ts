@@ -45,7 +45,6 @@ export const LOCAL_COS_STAKING: CosStakingParameters = {
 /**
  * The COS staking parameters for a live network. The minimum makes a position worth the gas that settling its expiry
  * costs. The one-week cooldown, like the validators' two weeks, prevents stakers from withdrawing at a day's notice.
- * The lock periods come from the white paper.
  */
 const LIVE_COS_STAKING: CosStakingParameters = {
   minimum: parseEther("100"),

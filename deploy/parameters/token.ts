@@ -80,7 +80,7 @@ export const COS = parseEther("1");
 export const COS_SUPPLY = parseEther("1000000000");
 
 /**
- * The initial allocation of COS from the white paper, in the order in which it is passed to the token's constructor.
+ * The initial allocation of COS, in the order in which it is passed to the token's constructor.
  */
 export const COS_SHARES = [
   { holder: "EcosystemVault", bps: 5_000n },

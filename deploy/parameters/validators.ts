@@ -69,14 +69,15 @@ export interface DelegationParameters {
 type RegistryValues = Omit<RegistryParameters, "treasury" | "genesisOperators">;
 
 /**
- * A cellular node costs 1 BNB, as in the white paper. Rewards are computed as if at least a tenth of the pool's
- * capacity were staked.
+ * A cellular node costs 1 BNB. Rewards are computed as if at least a tenth of the pool's capacity were staked.
  */
 const NODE_TERMS = { cellularPrice: parseEther("1"), minTakenBps: 1_000n };
 
 /**
  * The lowest admission threshold that takes more than two thirds of any number of validators, in basis points. With
  * fewer votes than the gateway's quorum, a group could admit its own accounts until it can sign for all validators.
+ * 6,666 would fall below the quorum for some sets of more than 5,000. This value never does, and takes one vote more
+ * than the quorum when the electorate is a multiple of three.
  */
 export const SAFE_ADMISSION_BPS = 6_667n;
 
@@ -93,7 +94,7 @@ export const LOCAL_REGISTRY: RegistryValues = {
 
 const LIVE_REGISTRY: RegistryValues = {
   // The caps allow 10,000 BNB in cellular nodes and 100,000 BNB in core nodes. An expired node that is left alone for a
-  // month can be released to make room.
+  // month can be released to make room. One newcomer can open core nodes to everyone for the price of a core node.
   nodes: { ...NODE_TERMS, cellularCap: 10_000n, coreCap: 1_000n, coreOpensAt: 100n, idleSeconds: 30n * DAY },
   // This allows two renewals within the 7 days for which a signer set is valid.
   renewAfter: 3n * DAY,
