@@ -26,7 +26,9 @@ interface Compiled {
 
 /**
  * Creates a KZG implementation. It uses the native library if that is installed, and JavaScript otherwise. The native
- * library takes three seconds to initialize.
+ * library takes three seconds to initialize. It is preferred because a poster can post blobs faster than JavaScript
+ * computes their commitments. `c-kzg` would have to be compiled at installation, and `kzg-wasm` cannot prove a chosen
+ * point.
  */
 export function createKzg(): BlobKzg {
   return createCompiledKzg() ?? createJavaScriptKzg();

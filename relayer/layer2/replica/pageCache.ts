@@ -17,7 +17,8 @@ export const FRAME_BYTES = 250;
 
 /**
  * A size-limited, write-back cache of pages. Evicted pages go to an overflow file. Modified pages reach the database
- * only when `flush` is called.
+ * only when `flush` is called. It does not use `lru-cache`, because it is read for every tree node, so a hit must only
+ * set a flag.
  */
 export class PageCache {
   private readonly sets = new Map<number, CachedPages>();

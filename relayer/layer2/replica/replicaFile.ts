@@ -11,7 +11,10 @@ import type { KnownBatch } from "./knownBatch";
 import { ReplicaDatabase, closedDatabase } from "./replicaDatabase";
 import type { Ledgers, ReplicaStorage } from "./replicaStorage";
 
-/** The minimum time between two saves. After a crash, the batches since the last save are executed again. */
+/**
+ * The minimum time between two saves. After a crash, the batches since the last save are executed again. Saving after
+ * every batch would rewrite the same pages hundreds of times a minute.
+ */
 const SAVE_EVERY_MS = 60_000;
 /**
  * Limits the share of time spent on saving. The next save waits at least this many times as long as the last one took.

@@ -18,7 +18,8 @@ const CLIENT_CAPACITY = { perClient: 1_024, perAddress: 4_096 };
 const SEAT_CAPACITY = { perClient: 8, perAddress: Infinity };
 
 /**
- * Adds routes that forward all sequencer requests to the L2 thread as messages.
+ * Adds routes that forward all sequencer requests to the L2 thread as messages. A proxy to a loopback port would need a
+ * second HTTP parser, with which a client could hide one request in another's body and claim any IP address.
  * @param ask Sends a request to the thread. Rejects if the thread has exited.
  */
 export function forwardRequests(

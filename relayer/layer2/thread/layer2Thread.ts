@@ -32,7 +32,8 @@ interface Started {
 
 /**
  * Manages the worker thread that runs the L2 roles. If the thread exits, a new one is started and resumes from the
- * state on disk.
+ * state on disk. A child process would outlive a killed parent and keep its locks, but a thread has the drawback that a
+ * crash in a native library ends the whole process.
  */
 export class Layer2Thread {
   private started: Started | undefined;

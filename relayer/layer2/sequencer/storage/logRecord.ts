@@ -3,6 +3,8 @@ import type { BatchHeader } from "../execution/engine";
 
 /**
  * One step of the execution engine, as stored in the write-ahead log. Replaying all steps in order restores the state.
+ * The ends of segments and batches are logged too, because a newer version could place them differently in a posted
+ * batch.
  */
 export type LogRecord =
   | { readonly kind: "open"; readonly header: BatchHeader }

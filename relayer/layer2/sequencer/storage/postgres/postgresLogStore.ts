@@ -9,7 +9,10 @@ import { LOG_SCHEMA } from "./logSchema";
 import { PostgresLog } from "./postgresLog";
 import { READ, WRITE } from "./statements";
 
-/** Keeps the log in a PostgreSQL database, which a leader and any number of standbys share. */
+/**
+ * Keeps the log in a PostgreSQL database, which a leader and any number of standbys share. PostgreSQL replicates
+ * synchronously, unlike Redis, and is less code to trust than a consensus protocol of our own.
+ */
 export class PostgresLogStore implements LogStore {
   readonly isShared = true;
   private database: LogDatabase | undefined;

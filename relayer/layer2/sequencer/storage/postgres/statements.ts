@@ -26,6 +26,10 @@ const textOf = (fragment: RawBuilder<unknown>): string =>
 const NOW = textOf(TIMESTAMP_CLOCK.now);
 const after = (milliseconds: number): string => textOf(TIMESTAMP_CLOCK.after(milliseconds));
 
+/**
+ * The log has a lease of its own. The posting account's lease is locked by transactions of several statements, so a
+ * paused process could delay a takeover.
+ */
 const LEASES = new LeaseTable({
   table: "sequencer_leases",
   holder: "holder",
