@@ -63,7 +63,17 @@ export type ToLobby =
   /** The player has taken a seat in the game session whose leaf index is `session`. */
   | { readonly type: "seated"; readonly session: number };
 
-/** The reason why the lobby rejects a ticket. See `docs/specification/services/web.md`. */
+/**
+ * The reason why the lobby rejects a ticket, which can also be a `RoomError`:
+ * - `FORGED`: the key does not belong to the account, has expired, or is for another game.
+ * - `UNDERFUNDED`: the key's budget or the account's balance does not cover the wager.
+ * - `REPLACED`: the player submitted a newer ticket.
+ * - `TOO_SLOW`: the player did not take a seat in time.
+ * - `WAGERS_DISABLED`: the ticket has a wager, and the operator has turned wagers off.
+ * - `NOT_OFFERED`: the settings are not those of a real-time table for this game, or the wager is too high.
+ * - `INVITATION_ONLY`: a real-time ticket has a wager, but does not list one player for each seat.
+ * - `ACCOUNT_REQUIRED`: the player is a guest, and the ticket is not for a free invitation or rematch.
+ */
 export type MatchmakingError =
   | "FORGED"
   | "UNDERFUNDED"
