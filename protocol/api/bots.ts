@@ -37,7 +37,8 @@ export const botsOf = (site: Site, level: BotLevel): readonly string[] =>
 
 /**
  * Returns true if a site's bots play a game. They play the samples, and listed games whose manifest allows it, but no
- * real-time games.
+ * real-time games. A developer has to opt in, because the rules do not say whether a game hides information or has
+ * moves longer than a byte.
  */
 export const hasBots = ({ id, path, isListed, manifest }: Game): boolean =>
   manifest.live !== true && (path !== `${id}` || (isListed && manifest.bots === true));

@@ -29,6 +29,7 @@ import { MAX_GAME_MS, type BotTable, type BotTables, type OfferedTable } from ".
 
 /** A seat whose moves are found by searching the rules counts as this many seats, because it needs more CPU time. */
 const SEARCH_WEIGHT = 10;
+/** Concurrent requests share one lookup of a game, so all of them fail if the first client is rate-limited. */
 const GAME_CACHE = { max: 50, ttl: 60_000 } as const;
 const LOOPBACK = "127.0.0.1";
 

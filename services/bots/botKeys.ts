@@ -5,7 +5,10 @@ import type { ChannelKey } from "../../sdk/keys/channelKey";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import type { BotsConfig } from "./botsConfig";
 
-/** The number of bots of each level. It is enough to fill the largest table for one person. */
+/**
+ * The number of bots of each level. It is enough to fill the largest table for one person. The set of bots is fixed,
+ * because new accounts would use the sponsor's budget and the rollup's leaves.
+ */
 const PER_LEVEL = 7;
 
 type KeyFiles = Pick<BotsConfig, "keyFile" | "tokenSecretFile">;
@@ -24,7 +27,9 @@ const derive = (secret: string, label: string): string => createHmac("sha256", s
  * Returns a site's bots, and creates their key file if it does not exist.
  *
  * A new key file is derived from the token secret, so all machines of a site get the same bots without further setup.
- * The file then stays as it is, so the bots keep their addresses, and therefore their labels, if that secret is replaced.
+ * The file then stays as it is, so the bots keep their addresses, and therefore their labels, if that secret is
+ * replaced. Bots sign with these owner keys, because their accounts hold only one wei, and several machines would
+ * compete for the slots of session keys.
  */
 export function loadBots({ keyFile, tokenSecretFile }: KeyFiles): readonly Bot[] {
   const secret = loadSecret("bots", keyFile, () => derive(loadSecret("tokenSecretFile", tokenSecretFile), "bots"));

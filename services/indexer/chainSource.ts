@@ -67,7 +67,8 @@ export class ChainSource {
 
   /**
    * Reads contracts' logs in finalized blocks, starting at `from`. The result ends at a block up to which a quorum of
-   * RPC providers returns identical logs, which may be before `to`.
+   * RPC providers returns identical logs, which may be before `to`. Every provider must accept a filter with all of
+   * these addresses.
    */
   async logs(
     address: readonly string[],

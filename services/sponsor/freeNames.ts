@@ -29,7 +29,11 @@ const hasName = (): HttpError =>
   new HttpError(409, "HAS_NAME", "This player already has a name or a pending name request.");
 const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "This name is taken. Choose another one.");
 
-/** Registers a free name under the site's domain for any player who has no primary name. The sponsor pays the gas. */
+/**
+ * Registers a free name under the site's domain for any player who has no primary name. The sponsor pays the gas. Only
+ * the budget limits how many names one person takes. A thief of the sponsor's key gets the domain, but not the names
+ * that were already given out.
+ */
 export class FreeNames {
   private readonly mutex = new Mutex();
   private heldUntil = -Infinity;

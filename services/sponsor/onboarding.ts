@@ -33,7 +33,10 @@ const NONCE_CONFLICTS = ["NONCE_USED", "NONCE_AHEAD", "FORGED"];
 const MAX_TOGETHER = 32;
 /** Maximum number of onboarding requests that may wait in the queue. */
 const MAX_WAITING = 100;
-/** The smallest percentage of the queue that one IP address may fill, which is enough for a school class. */
+/**
+ * The smallest percentage of the queue that one IP address may fill, which is enough for a school class. Three
+ * addresses can therefore fill the queue briefly.
+ */
 const MIN_QUEUE_PERCENT = 40;
 /** Interval at which the sponsor's layer 2 balance is read while it is sufficient. */
 const PURSE_MS = 30_000;

@@ -143,7 +143,8 @@ export class SponsorAccount {
 
   /**
    * Checks each mined call again once its block height is final. If a reorg dropped the call, the transaction manager
-   * resends it with the same nonce.
+   * resends it with the same nonce. After a restart or a lost lease, a dropped call may wait until the account's next
+   * transaction.
    */
   async step(signal: AbortSignal): Promise<void> {
     if (this.mined.size === 0) return;

@@ -54,7 +54,7 @@ export interface Subscriptions {
 
 /**
  * Notifies clients of changes to the topics that they subscribe to. All clients share one event stream from the indexer
- * and one WebSocket to the sequencer.
+ * and the same WebSockets to the sequencer.
  *
  * A change is either a hint to refetch, a table's state as reported by the sequencer, or a result as reported by the
  * indexer. Clients treat that data as if they had requested it.

@@ -31,7 +31,10 @@ export type S3Client = (method: "GET" | "PUT" | "DELETE", url: string, body?: Ui
 export const s3Failed = (problem: string, cause?: unknown): RelayerError =>
   new RelayerError("STORE_UNAVAILABLE", `files.s3 ${problem}`, { retriable: true, cause });
 
-/** Creates a client that retries after network errors and temporary statuses. All of its requests are idempotent. */
+/**
+ * Creates a client that retries after network errors and temporary statuses. All of its requests are idempotent. It
+ * uses `aws4fetch` instead of the AWS SDK, because it needs only four kinds of request.
+ */
 export function s3Client(credentials: S3Credentials): S3Client {
   const signer = new AwsClient({ ...credentials, service: "s3" });
   return async (method, url, body) => {

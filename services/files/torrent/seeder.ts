@@ -30,7 +30,8 @@ interface Seeding {
 
 /**
  * Creates a seed-only BitTorrent peer (BEP 3, 9 and 10). It responds to incoming connections, but never opens a
- * connection, downloads data or shares the addresses of other peers.
+ * connection, downloads data or shares the addresses of other peers. A BitTorrent library would add outgoing
+ * connections to unknown hosts.
  */
 export function createSeeder(seeding: Seeding): { readonly server: Server; close(): Promise<void> } {
   const id = Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`);

@@ -36,7 +36,10 @@ function operationOf(route: Route): object {
   return { summary, parameters, responses: responses({ ...json(output), ...(isList(route) && { "text/csv": {} }) }) };
 }
 
-/** Generates the API's OpenAPI document from the schemas of its routes. */
+/**
+ * Generates the API's OpenAPI document from the schemas of its routes. They are zod schemas, which `@fastify/swagger`
+ * does not read.
+ */
 export function openApiOf(routes: readonly Route[]): object {
   const text = { type: "string" };
   return {

@@ -51,7 +51,8 @@ interface RecorderDeps {
  * Executes the next batch on top of a replica's state. It stores the batch's transactions, the leaves that it changed,
  * and the data that a browser needs to replay it.
  *
- * No transactions or leaves are stored for an invalid batch, so nothing has to be rolled back after a fraud proof.
+ * No transactions or leaves are stored for an invalid batch, so nothing has to be rolled back after a fraud proof. The
+ * replay data covers the whole batch, because data per segment would repeat the upper levels of the tree.
  * @returns The effects of a valid batch, so that the replica need not execute it again. It is undefined if the batch is
  * invalid or was stored before.
  */

@@ -75,7 +75,7 @@ interface Match {
 
 /**
  * Matches the tickets of connected players, and coordinates the matched players until all of them are seated at a
- * table.
+ * table. It holds tickets and not seats, so no wager is locked while a player waits.
  */
 export class Lobby {
   readonly readyChecks: ReadyChecks;

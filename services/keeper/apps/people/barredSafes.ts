@@ -4,7 +4,8 @@ import { migrate, type StoreSchema } from "../../../../runtime/sql/migrate";
 
 /**
  * The Safes whose scheduled transactions the keeper never executes again, because one of them lost it money. Creating
- * such a Safe costs an attacker more gas than the keeper loses.
+ * such a Safe costs an attacker more gas than the keeper loses. A daily budget would not do, because one attacker could
+ * use it up for everyone.
  */
 export interface BarredSafes {
   has(safe: string): Promise<boolean>;

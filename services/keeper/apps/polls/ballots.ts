@@ -15,7 +15,8 @@ import { dutyReserve, type KeeperDeps, type KeeperJob } from "../../job";
 
 /**
  * Limits per IP address: requests per second, burst size, and concurrently waiting requests. `lossSeconds` is how long
- * a client is locked out after its transaction reverts at the keeper's expense.
+ * a client is locked out after its transaction reverts at the keeper's expense. A poll is never barred, because one
+ * member could then keep all others from voting secretly.
  */
 const CLIENT = { perSecond: 1, burst: 30, waiting: 8, lossSeconds: 600 } as const;
 /** Maximum request body size. It is enough for a ballot with the largest possible ring signature. */
@@ -123,7 +124,8 @@ function decoded(data: string) {
 
 /**
  * Simulates a call within its gas limit, and returns the amount that it pays the keeper. If the call reverts, it throws
- * an HttpError whose code is the name of the contract's error.
+ * an HttpError whose code is the name of the contract's error. The chain checks the ballot, because verifying a large
+ * ring signature here would block the process for seconds.
  */
 async function payOf(request: BallotDeps["request"], { to, data, gasLimit }: TransactionCall, signal: AbortSignal) {
   // Do not simulate as the keeper. If it is a member of the poll, its registration would need no consent.

@@ -25,6 +25,7 @@ const BILLS_PER_PAGE = 10;
 const OPEN_BILL_MS = 10_000;
 
 export const ShopPage = () => <AccountFrame title={t("Payments")} back="/wallet" Content={Shop} />;
+/** A bill's page always belongs to the signed-in account, so a link cannot show a shop someone else's payment. */
 export const BillPage = () => <AccountFrame title={t("Your bill")} back="/pay" Content={Till} />;
 
 const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.network.id}:${address}`;

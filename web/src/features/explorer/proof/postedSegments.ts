@@ -19,7 +19,7 @@ const notPosted = (): string => t("These are not the transactions that were post
 
 /**
  * Returns the segments of a verified batch. They come from the server, and are checked against the batch's data
- * commitment.
+ * commitment. A blob must come complete, because the poster may fill the bytes between its segments.
  */
 export function postedSegments(
   { report }: Pick<Prover, "report">,

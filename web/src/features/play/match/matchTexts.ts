@@ -102,7 +102,8 @@ export function statusOf({ match, isSending }: Unsettled, isUnavailable: boolean
 
 /**
  * Returns a warning if the shares that the table has settled are not confirmed by this page's own simulation. A page
- * that never simulated the match has nothing to compare.
+ * that never simulated the match has nothing to compare. The comparison cannot detect a referee that drops a player's
+ * inputs.
  */
 export function warningOf(match: MatchState | undefined, settledShares: readonly number[]): string | undefined {
   if (match === undefined) return undefined;

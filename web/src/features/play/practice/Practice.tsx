@@ -34,7 +34,8 @@ interface PracticeProps {
 
 /**
  * A full-screen game against bots, which needs no account. It runs in the browser, using the game's deployed rules
- * bytecode. A sample game has bots of three levels, and any other game uses the bot that is built into its board.
+ * bytecode. A sample game has bots of three levels, and any other game uses the bot that is built into its board. A
+ * second copy of the rules in TypeScript could differ from the deployed ones.
  */
 export function Practice({ game, back, level }: PracticeProps) {
   const saved = useMemo(() => new UnfinishedGame(sessionStorage, `${game.manifest.board.cid} ${location.href}`), []);

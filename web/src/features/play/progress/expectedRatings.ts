@@ -32,7 +32,8 @@ export async function indexedRatings(read: ReadApi, table: string): Promise<Rati
 }
 
 /**
- * Returns the rating changes that the indexer will store for a game, or has already stored.
+ * Returns the rating changes that the indexer will store for a game, or has already stored. The prediction can be wrong
+ * if an opponent has other games that are not indexed, or if the day changes first.
  * @param ended The player's latest games, oldest first. Those that are not indexed yet are rated before `game`.
  */
 export async function expectedRatings(

@@ -8,6 +8,7 @@ import { showSheet } from "../../../ui/Sheet";
 /**
  * Carries out a player's decision to resign. A table cannot take a resignation while another move is being sent, and
  * some rules allow it only at certain moments, so the decision is kept until it takes effect or the page says why not.
+ * A reload forgets the decision.
  */
 export function useResignation(table: Table | undefined, view: TableView | undefined) {
   const isWanted = useSignal(false);
