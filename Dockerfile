@@ -1,5 +1,5 @@
 # The image contains only the programs from the release archive, without sources, compilers or development packages.
-# docs/guides/operate/run-validator.md explains how to use it, and how far this file has been tested.
+# docs/guides/operate/containers.md explains how to use it.
 # Dependabot updates this tag. It would not see one in a build argument.
 FROM node:26.13.1-trixie-slim AS base
 

@@ -1,5 +1,5 @@
 # Runs a site behind HAProxy, with Prometheus, Alertmanager and Grafana.
-# See docs/guides/operate/host-site.md to create these files:
+# See docs/guides/operate/containers.md for the commands. It needs these files:
 #
 #   .env       Sets GRAFANA_PASSWORD. Generate the password with `openssl rand -hex 24`.
 #   site.yaml  The configuration that `site init` wrote. Its deployment files must be in deploy/deployments.

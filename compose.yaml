@@ -1,5 +1,5 @@
 # Runs a validator's relayer with PostgreSQL, Prometheus, Alertmanager and Grafana.
-# See docs/guides/operate/run-validator.md for the commands. It needs these files:
+# See docs/guides/operate/containers.md for the commands. It needs these files:
 #
 #   .env          Sets POSTGRES_PASSWORD and GRAFANA_PASSWORD, which are required. Use `openssl rand -hex 24`.
 #   relayer.yaml  The configuration, with api.host 0.0.0.0 and api.port 7400. Its deployment files must be in

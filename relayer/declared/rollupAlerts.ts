@@ -106,7 +106,7 @@ export const ROLLUP_ALERTS: readonly Alert[] = [
     diagnosis:
       'Read the log lines with `"part":"node"`, and run `doctor`. The usual cause is an RPC endpoint that does not ' +
       "serve old block bodies or blobs. If the rollup is busy, the machine may also be [too " +
-      "slow](docs/guides/operate/run-validator.md#size-the-machine), especially if the log says `native secp256k1 " +
+      "slow](docs/guides/operate/sizing.md#size-the-machine), especially if the log says `native secp256k1 " +
       "library is missing`.",
     fix:
       "Add an RPC endpoint that serves the missing data, and restart. If `doctor` reports that the machine is too " +
