@@ -87,6 +87,9 @@ async function untilSending(term: Term): Promise<void> {
  *
  * A holder that keeps failing at one of the `SENDER_DUTIES` hands the lease over to a ready standby. The store then
  * rejects its writes in the same way, so a handover is as safe as a crash.
+ *
+ * Without a lease, two processes would plan the same delivery and replace each other's transactions. A PostgreSQL
+ * advisory lock cannot replace it, because that lock stays with a paused process and fences no write.
  */
 export class LeasedTxManager implements TxManager, GasMarket {
   /** The roles add their probes here before `run`. */

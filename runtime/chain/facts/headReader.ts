@@ -42,6 +42,8 @@ const VIEW_LIFETIME_IN_SWEEPS = 0.9;
  *   Hints are not verified, but they only affect when something is read, never its content.
  * - A **sweep** reads the final block and proves the storage root of each contract that is in use. It finds every
  *   change that no hint has reported.
+ *
+ * Hints use logs because bloom filters match almost anything in a full block, and not every provider has subscriptions.
  */
 export class HeadReader implements FactReader {
   /** True if the latest hint has reported no logs. */

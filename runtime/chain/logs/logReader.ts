@@ -39,6 +39,7 @@ export class LogReader {
    * Reads the logs of as many blocks as an endpoint serves in one response.
    *
    * If every endpoint returns a JSON-RPC error even for a single block, this falls back to querying blocks by hash.
+   * That takes far more requests than ranges do, so falling back after any failure would make a short outage expensive.
    * @param final The newest final block. An endpoint must show that it has not pruned blocks that are much older.
    */
   async page(query: LogQuery, signal: AbortSignal, final = 0n): Promise<LogPage> {
