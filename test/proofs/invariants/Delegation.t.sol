@@ -10,6 +10,8 @@ import {OpenAuthority, Token} from "../support/StandIns.sol";
 
 /// @notice Fuzzes `Delegation`. The campaign acts as the registry, the liveness contract and the vault. The first two
 /// actors are validators, and every actor delegates.
+/// @dev The campaign reads each delegator's reward from the contract. It checks the sum of the rewards and that each
+/// can be claimed, but not how they are divided.
 contract DelegationCampaign is Campaign {
     /// @param shareSeconds The pool's shares, summed over each second in the active set since it was last settled.
     struct Pool {

@@ -10,6 +10,7 @@ import {Transition} from "../support/Transition.sol";
 
 /// @notice Keeps a small layer 2 state, and draws transactions that are mostly valid in it. A transaction that needs
 /// authorization takes the form of a forced one, so no signatures are involved.
+/// @dev Game sessions have no items or invited players, and game moves are never halted.
 abstract contract LedgerCampaign is Campaign {
     using Leaf for bytes;
 

@@ -22,6 +22,8 @@ import {BatchCampaign} from "./BatchCampaign.sol";
 /// @notice Fuzzes `Rollup` with the real verifier and `CertificateSlashing`. The first actor is an honest sequencer.
 /// The others also post invalid batches, and the last of them is not a sequencer. The campaign itself acts as the
 /// vault. Every run ends with a freeze, after which all bonds, rewards and fees must be able to leave.
+/// @dev Forged states are well formed, and no batch uses blobs, reaches a rate limit or rolls back to batch 0. The
+/// slashes that `CertificateSlashing` asks for are only counted.
 contract RollupCampaign is BatchCampaign {
     /// @dev The bond is odd, so that its halves are rounded.
     uint128 private constant BOND = 1 ether + 1;

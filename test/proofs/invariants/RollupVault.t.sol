@@ -25,6 +25,8 @@ import {LedgerCampaign} from "./LedgerCampaign.sol";
 /// @notice Fuzzes `RollupVault` together with `Rollup`. The campaign acts as an honest sequencer, which posts the
 /// states that the real transition produces. Every run ends with a freeze, after which all funds must be able to leave.
 /// The last actor rejects every payment, except in `_payOwed`.
+/// @dev For payouts of game sessions, fees and royalties, the campaign checks how much leaves the vault, but not who
+/// receives it.
 contract RollupVaultCampaign is LedgerCampaign {
     using Leaf for bytes;
 

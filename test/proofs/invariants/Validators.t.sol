@@ -29,6 +29,10 @@ import {Token} from "../support/StandIns.sol";
 /// the collateral and the access manager. Three of the five first validators form a group that tries to gain a quorum.
 /// The others are outsiders, who never vote for the group's candidates.
 /// @dev An operator is identified by its index, and a set of operators by a bitmap of their indices.
+///
+/// The active set is never full, there are no delegators, rewards or certificates, and only one kind of offence is
+/// proven. The group's share is not checked once fewer than two outsiders were left, or once `ADMIN` has admitted one
+/// of the group's candidates.
 contract ValidatorsCampaign is Campaign {
     enum Veto {
         None,
