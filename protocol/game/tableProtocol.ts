@@ -2,7 +2,7 @@ import { MAX_MOVE_BYTES } from "./gameCall";
 
 /*
  * The JSON messages that a board (a game's user interface) exchanges with the host that runs it. Bytes are encoded as
- * 0x-prefixed hex. See `docs/guides/games/board.md` for details.
+ * 0x-prefixed hex. See `docs/guides/games/engines.md#table-protocol` for details.
  */
 
 /**
@@ -37,13 +37,20 @@ export interface TableMessage {
   readonly isMuted?: boolean;
   /** True until the player has finished a game of this kind on this device. The board can then explain its rules. */
   readonly isFirstGame?: boolean;
-  /** Each seat's name, as the host shows it. Players choose their names, so display them as text, never as HTML. */
+  /**
+   * Each seat's name, as the host shows it. A name can arrive in a later update, and some hosts send none. Players
+   * choose their names, so display them as text, never as HTML.
+   */
   readonly names?: readonly string[];
   /** The running clock. It is absent in a game without time limits, in a replay and after the end. */
   readonly clock?: {
     /** The seats that must move. */
     readonly seats: readonly number[];
-    /** When their time runs out, on the scale of this device's `Date.now()`. It is accurate to about a second. */
+    /**
+     * When their time runs out, on the scale of this device's `Date.now()`. It is accurate to about a second, and the
+     * host sends no update as time passes. The time left can be negative, because a late player may move until someone
+     * claims the timeout, and it can exceed `moveSeconds` after an outage.
+     */
     readonly deadlineMs: number;
     /** The table's time limit for one move. */
     readonly moveSeconds: number;

@@ -27,6 +27,7 @@ const APPROVALS = new ContractAbi<{
 /**
  * Sends a prepared call and waits until it is mined, or on BSC finalized. If the call needs an approval that the signer has not granted
  * yet, the approval is sent first, as a separate transaction. An ERC-20 approval is for exactly the required amount.
+ * If the transaction gets stuck, a `Wallet` replaces it at up to twice its first gas price.
  *
  * @param signer An ethers signer that is connected to the contract's chain.
  * @returns The receipt of the call.

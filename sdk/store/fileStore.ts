@@ -31,7 +31,7 @@ interface Waiting {
  * A `StateStore` for Node.js. It keeps all channels in one append-only journal file, with a checksum for each record.
  *
  * Records that are saved during a write are batched into the next write, so that many channels share one `fdatasync`.
- * The journal is compacted into a new file when it grows large.
+ * A file per channel would need two syncs per move. The journal is compacted into a new file when it grows large.
  */
 export class FileStore implements StateStore {
   private readonly records = new Map<string, string>();

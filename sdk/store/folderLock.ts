@@ -23,6 +23,7 @@ type Found = "held" | "left" | "none";
  * An exclusive lock between processes, implemented as a Unix socket that listens at a path. The kernel closes the
  * socket however its process exits, and the socket is reachable from every container that shares the folder. A lock
  * that accepts connections is therefore held, and any other lock is stale.
+ * A process ID file would not work, because a container has the same process ID after every restart.
  *
  * Node.js has no such sockets on Windows. There, the lock is a file that no other process can open, and that the system
  * deletes when its process closes it or exits.

@@ -54,6 +54,7 @@ const RECORDS = "channels";
 /**
  * A `StateStore` for browsers, backed by an IndexedDB database of the page's origin. Writes use strict durability, so
  * saved records survive a crash of the machine.
+ * It calls IndexedDB directly, because the usual wrappers do not let the caller supply the database factory.
  */
 export class IndexedDbStore implements StateStore {
   private constructor(

@@ -5,7 +5,8 @@ import { requireKnownVersion } from "./knownVersion";
 
 /*
  * A journal is UTF-8 text with a line for each saved record, in the format `checksum batch channelId record`. Lines that
- * were written together have the same batch number. A later format must start with a line such as `{"version":2}`.
+ * were written together have the same batch number. A later format must start with a line such as `{"version":2}`,
+ * and must use a new file name, because release 3.0.0 erases a journal that it cannot read.
  * This module needs Node.
  */
 
