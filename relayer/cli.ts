@@ -323,8 +323,11 @@ addBackupCommands(program, {
   name: "relayer",
   plan: async (config) => (await import("./app/relayerData")).relayerBackupPlan(config, process.env),
 });
-addMoveCommand(program, async ({ config, sqlite }: { readonly config: string; readonly sqlite?: string }) =>
-  (await import("./app/relayerMoves")).planRelayerMove(config, process.env, sqlite),
+addMoveCommand(
+  program,
+  "relayer.yaml",
+  async ({ config, sqlite }: { readonly config: string; readonly sqlite?: string }) =>
+    (await import("./app/relayerMoves")).planRelayerMove(config, process.env, sqlite),
 ).option(
   "--sqlite <path>",
   "the store's SQLite file, if store.postgres has replaced store.sqlite in the configuration",

@@ -164,7 +164,7 @@ addBackupCommands(program, {
   restored: async (config) => (await import("./supervisor/storage/siteData")).finishSiteRestore(config),
 });
 
-addMoveCommand(program, async ({ config }) =>
+addMoveCommand(program, "site.yaml", async ({ config }) =>
   (await import("./supervisor/storage/siteMoves")).planSiteMove(loadSiteConfig(config, process.env)),
 );
 

@@ -9,6 +9,7 @@ import { print } from "../../sdk/terminal";
  */
 export function addMoveCommand<Options extends { readonly config: string }>(
   program: Command,
+  defaultConfig: string,
   plan: (options: Options) => Promise<readonly Move[]>,
 ): Command {
   return program
@@ -16,7 +17,7 @@ export function addMoveCommand<Options extends { readonly config: string }>(
     .description(
       "copy the data in files and SQLite to the configured PostgreSQL databases, while the program is stopped",
     )
-    .option("-c, --config <path>", "path of the configuration file", `${program.name()}.yaml`)
+    .option("-c, --config <path>", "path of the configuration file", defaultConfig)
     .action(async (options: Options) => {
       const { moveToPostgres } = await import("./moveToPostgres");
       const moving = moveToPostgres(await plan(options), print);
