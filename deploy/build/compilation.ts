@@ -98,6 +98,7 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
       input: {
         ...input,
         sources: Object.fromEntries(Object.entries(input.sources).filter(([path]) => path in sources)),
+        settings: { ...input.settings, outputSelection: selectionOf(source, contract) },
       },
       deployedBytecode: `0x${object}`,
       immutables: Object.values(immutableReferences).flat(),
@@ -105,6 +106,11 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
     compilations.set(key, compilation);
     return compilation;
   };
+}
+
+/** Selects one contract's outputs, which keeps the input below Etherscan's limit of 500,000 characters. */
+export function selectionOf(source: string, contract: string): object {
+  return { [source]: { [contract]: ["abi", "evm.bytecode", "evm.deployedBytecode", "metadata"] } };
 }
 
 /** Returns the path of a contract's source file and the contract's name in that file. */

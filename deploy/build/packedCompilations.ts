@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { PRODUCT_FOLDER } from "../../runtime/installation";
 import { settingsOf } from "../../tools/compiler/settings";
-import { placeOf, type CompilationSource } from "./compilation";
+import { placeOf, selectionOf, type CompilationSource } from "./compilation";
 import { readPacked, type PackedBuild } from "./packedArtifacts";
 
 let build: Promise<PackedBuild> | undefined;
@@ -28,8 +28,7 @@ export function packedCompilations(others: CompilationSource): CompilationSource
     if (packed === undefined) return others(name);
     const { sources: names, ...compilation } = packed;
     const sources = Object.fromEntries(await Promise.all(names.map(readSource)));
-    const outputSelection = { [source]: { [contract]: ["abi", "evm.bytecode", "evm.deployedBytecode", "metadata"] } };
-    const settings = { ...settingsOf(source), outputSelection };
+    const settings = { ...settingsOf(source), outputSelection: selectionOf(source, contract) };
     return { ...compilation, input: { language: "Solidity", sources, settings } };
   };
 }

@@ -15,10 +15,16 @@ describe("packedCompilations", () => {
     for (const name of [...CONTRACT_NAMES, LOCKBOX_TRIAL_CONTRACT] as const) {
       const [ours, theirs] = await Promise.all([packed(name), built(name)]);
       const { qualifiedName, compiler, abi, input } = theirs;
-      const { outputSelection } = ours.input.settings;
       expect(ours, name).to.deep.include({ qualifiedName, compiler, abi });
       expect(fingerprintOf(ours), name).to.deep.equal(fingerprintOf(theirs));
-      expect(ours.input, name).to.deep.equal({ ...input, settings: { ...input.settings, outputSelection } });
+      expect(ours.input, name).to.deep.equal(input);
+    }
+  });
+
+  it("gives inputs that are shorter than Etherscan's limit", async () => {
+    for (const name of CONTRACT_NAMES) {
+      const { input } = await packed(name);
+      expect(JSON.stringify(input).length, name).to.be.below(500_000);
     }
   });
 
