@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { hashSources } from "./contractSources";
 
-/** The result of a complete run of a long command. `docs/security/results.md` is generated from these results. */
+/** The result of a complete run of a long command. The documented test results are generated from these. */
 export interface Run {
   readonly passed: boolean;
 }
@@ -45,7 +45,7 @@ export function runRecord<Result extends Run>(name: string, varying: readonly (k
     const file = join(root, path);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, `${JSON.stringify(run, undefined, 2)}\n`);
-    return `The run was recorded in ${path}. To update docs/security/results.md, run npm run snapshot -- audit.`;
+    return `The run was recorded in ${path}. To update docs/benchmarks.md, run npm run snapshot -- audit.`;
   }
 
   return {

@@ -2,8 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect } from "chai";
 import { invariantsPage } from "../../tools/audit/invariants";
-import { countSourceLines } from "../../tools/audit/scope";
-import { AUDIT_PAGES } from "../../tools/snapshots/auditPages";
+import { SCOPE_PAGE, countSourceLines, scopePage } from "../../tools/audit/scope";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 /** Generates the list of invariants for a repository that defines some IDs and has one test that cites others. */
@@ -22,11 +21,13 @@ function pageFor(defined: readonly string[], cited: readonly string[]): string {
 }
 
 describe("The generated pages for auditors", () => {
-  for (const [page, generate] of Object.entries(AUDIT_PAGES)) {
-    it(`include an up-to-date ${page}`, () => {
-      expect(readFileSync(page, "utf8"), "Run npm run snapshot -- audit").to.equal(generate("."));
-    });
-  }
+  it("include an up-to-date audit scope", () => {
+    expect(readFileSync(SCOPE_PAGE, "utf8"), "Run npm run snapshot -- audit").to.equal(scopePage("."));
+  });
+
+  it("list the specification's invariants, each of which has a test", () => {
+    expect(invariantsPage(".")).to.contain("- **MSG-2: ");
+  });
 
   it("link each invariant to the tests that cite its ID", () => {
     expect(pageFor(["A-1", "A-12"], ["A-12", "A-1"])).to.contain(

@@ -36,7 +36,7 @@ function citations(root: string): ReadonlyMap<string, ReadonlySet<string>> {
 }
 
 /**
- * Generates `docs/security/invariants.md`, which lists the specification's invariants with the tests that cite them.
+ * Generates the page of the reference that lists the specification's invariants with the tests that cite them.
  *
  * @throws If an ID is defined twice, if an invariant has no test, or if a test cites an unknown ID.
  */
@@ -56,7 +56,7 @@ export function invariantsPage(root: string): string {
       const tests = Array.from(cited.get(id) ?? [], (file) => `[${posix.basename(file)}](../../${file})`);
       return `- **${id}: ${title.replace(/\s+/g, " ")}** Tested in ${tests.join(", ")}.`;
     });
-    const link = `[the specification](${posix.relative("docs/security", chapter)}#invariants)`;
+    const link = `[the specification](${posix.relative("docs/reference", chapter)}#invariants)`;
     return items.length === 0 ? [] : [`## ${titleOf(text)}`, `The full statements are in ${link}.`, items.join("\n")];
   });
   for (const [id, files] of cited) {
@@ -70,8 +70,7 @@ export function invariantsPage(root: string): string {
     `The specification states ${defined.size} invariants. Each has a stable ID, and each test that checks one has that ID in its\n` +
       "title. To run the tests of an invariant, pass its ID to `npm test`, or to `npm run test:e2e` for files in `test/e2e`:",
     '```sh\nnpm test -- test/contracts/crosschain --grep "MSG-2\\b"\n```',
-    "The Solidity files in the lists are [fuzzing campaigns and proofs](testing.md#invariant-fuzzing), which `npm run prove` runs.",
-    "`npm run snapshot -- audit` generates this page, and `npm test` fails if it is out of date.",
+    "The Solidity files in the lists are [fuzzing campaigns and proofs](../security/testing.md#invariant-fuzzing), which `npm run prove` runs.",
   ];
   return `${[...introduction, ...sections].join("\n\n")}\n`;
 }

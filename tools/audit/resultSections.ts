@@ -63,7 +63,7 @@ export function slitherSection({ version, detectors, unusedReasons }: SlitherRun
         "gives the reason why each finding is accepted, and the applications have their own triage files in\n" +
         "[`tools/apps`](../../tools/apps). A finding without a reason is unexplained. The impact is Slither's rating of the\n" +
         "detector, and `not-analysed` counts the functions that Slither skipped. Some detectors are\n" +
-        "[turned off](testing.md#static-analysis).",
+        "[turned off](../security/testing.md#static-analysis).",
       ...table(
         ["Detector", "Impact", "Findings", "Unexplained"],
         [...rows, ["**Total**", "", `${findings}`, `${unexplained}`]],
@@ -91,9 +91,9 @@ export function proofsSection({ results, seed, runs, depth }: ProveRun<SuiteResu
   return {
     summary: `${passedOf(results)} suites passed, with ${count("invariants")} fuzzed and ${count("symbolic")} symbolic properties`,
     blocks: [
-      "The suites are in [`test/proofs`](../../test/proofs). A [campaign](testing.md#invariant-fuzzing) checks its properties on\n" +
+      "The suites are in [`test/proofs`](../../test/proofs). A [campaign](../security/testing.md#invariant-fuzzing) checks its properties on\n" +
         `random runs of ${depth} actions each, and \`--seed ${seed}\` repeats the runs below. A\n` +
-        "[symbolic proof](testing.md#symbolic-proofs) covers all inputs of bounded size. Both links describe the limits of the\n" +
+        "[symbolic proof](../security/testing.md#symbolic-proofs) covers all inputs of bounded size. Both links describe the limits of the\n" +
         "method. The summary counts a property once even if several suites share it.",
       ...table(["Suite", "Method", "Properties", "Runs", "Result"], rows),
       ...results.flatMap(propertyList),
@@ -108,7 +108,7 @@ export function plantedSection({ results, seed, runs }: ProveRun<PlantResult>): 
   return {
     summary: `${passedOf(results)} detected`,
     blocks: [
-      "Each property must fail when [a bug is planted](testing.md#planted-bugs) in a copy of the contracts. A bug counts once\n" +
+      "Each property must fail when [a bug is planted](../security/testing.md#planted-bugs) in a copy of the contracts. A bug counts once\n" +
         `for each property that it should break. The campaigns made up to ${runs} runs per bug, with \`--seed ${seed}\`.`,
       ...table(["Suite", "Bugs detected"], rows),
       ...headed("### Bugs that were missed", table(["Property", "Location of the bug"], missed)),
@@ -181,9 +181,9 @@ export function gasSection({ deployments, functions }: GasRun): Section {
       `BSC limits a transaction to ${number(MAX_TRANSACTION_GAS)} gas\n` +
         "([BEP-652](https://github.com/bnb-chain/BEPs/blob/master/BEPs/BEP-652.md), which adopts EIP-7825). The tables show the\n" +
         "gas of the transactions that the tests in `test/contracts` send, including intrinsic gas. The maximum is the highest\n" +
-        "that a test used, and [Gas and overflow bounds](bounds.md) has the worst cases. Its share is rounded up. Hardhat's chain\n" +
+        "that a test used, and [Gas and overflow bounds](../security/bounds.md) has the worst cases. Its share is rounded up. Hardhat's chain\n" +
         "does not enforce the limit, and some tests pass `Gateway.deliver` hundreds of messages, which a relayer would\n" +
-        "[split over several transactions](bounds.md#message-deliveries). A call or deployment that another contract makes has\n" +
+        "[split over several transactions](../security/bounds.md#message-deliveries). A call or deployment that another contract makes has\n" +
         "no row of its own, and overloads of a function share a row.",
       ...headed("### Gas by deployment", gasTable("Contract", deployments)),
       ...headed("### Gas by function", gasTable("Function", functions)),

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { HASH_COMMAND, hashSources, productionContracts } from "../contractSources";
 import { readRecord, type CoverageRecord } from "../coverage/record";
 import { code, fenced, pageOf, table } from "../docs/blocks";
+import { alignedTable } from "../docs/generatedParts";
 import { anchorOf } from "../docs/markdown";
 import { GAS_RECORD, type GasRun } from "../hardhat/gasRecord";
 import { moduleFolderOf, moduleOf } from "../modules";
@@ -54,7 +55,7 @@ const WARNINGS: readonly (readonly [string, readonly Status[]])[] = [
 ];
 
 const MUTATION_INTRODUCTION =
-  "[Mutation testing](testing.md#mutation-testing) changes one line of the [selected contracts](../../tools/mutation/targets.ts)\n" +
+  "[Mutation testing](../security/testing.md#mutation-testing) changes one line of the [selected contracts](../../tools/mutation/targets.ts)\n" +
   "at a time, and expects a test to fail. The score is the share of killed mutants among the killed, surviving and untried\n" +
   "ones. These results are tracked per file instead of by the hash above: if a mutated line changes, all of the file's\n" +
   "mutants count as untried again.";
@@ -97,7 +98,7 @@ function checksOf(results: Results): readonly Check[] {
     mutationCheck(
       "Mutation testing of the applications",
       results.appMutation,
-      "The optional applications are [out of the scope](scope.md#out-of-scope) of the first audit.",
+      "The optional applications are [out of the scope](../security/scope.md#out-of-scope) of the first audit.",
     ),
     { title: "Fuzzing and proofs", command: "npm run prove", ...recordedCheck(proofs, sources, proofsSection) },
     {
@@ -117,6 +118,8 @@ function checksOf(results: Results): readonly Check[] {
 
 const linkTo = ({ title }: Check): string => `[${title}](#${anchorOf(title)})`;
 
+const statusOf = ({ status }: Check): string => (status === "Passed" ? status : `**${status}**`);
+
 function warningsOf(checks: readonly Check[]): readonly string[] {
   const warnings = WARNINGS.flatMap(([warning, statuses]) => {
     const affected = checks.filter(({ status }) => statuses.includes(status));
@@ -128,26 +131,29 @@ function warningsOf(checks: readonly Check[]): readonly string[] {
 /** Renders the results page. It contains no date or commit, so the same results always give the same text. */
 export function renderResults(results: Results): string {
   const checks = checksOf(results);
-  const rows = checks.map((check) => [
-    linkTo(check),
-    check.status === "Passed" ? check.status : `**${check.status}**`,
-    check.summary,
-  ]);
+  const rows = checks.map((check) => [linkTo(check), statusOf(check), check.summary]);
   return pageOf([
     "# Test results",
     ...warningsOf(checks),
     "This page shows the recorded results of the project's own checks on its contracts. They do not replace an external\n" +
-      "audit. [How the code is tested](testing.md) explains each method and its limits, and the\n" +
-      "[audit guide](audit-guide.md#reproduce-the-results) shows how to reproduce the results.",
+      "audit. [How the code is tested](../security/testing.md) explains each method and its limits, and the\n" +
+      "[audit guide](../security/audit-guide.md#reproduce-the-results) shows how to reproduce the results.",
     ...table(["Check", "Status", "Result"], rows),
     "## Source hash",
     `The current sources of the contracts have the hash ${code(results.sources)}.\n` +
       "To recompute it, run this in the repository's root:",
     fenced("sh", HASH_COMMAND),
     "A result is stale if it was recorded for another hash. The hash does not cover the tests, the compiler settings or the\n" +
-      "dependencies. `npm run snapshot -- audit` generates this page, and `npm test` fails if it is out of date.",
+      "dependencies.",
     ...checks.flatMap(({ title, command, blocks }) => [`## ${title}`, `Command: ${code(command)}`, ...blocks]),
   ]);
+}
+
+/** Renders the summary that the page of benchmarks shows. */
+export function summarizeResults(results: Results): string {
+  const rows = checksOf(results).map((check) => [check.title, statusOf(check), check.summary, code(check.command)]);
+  const hash = `The contracts' sources have the hash ${code(results.sources)}.`;
+  return `${alignedTable(["Check", "Status", "Result", "Command"], rows)}\n\n${hash}`;
 }
 
 function readSizes(root: string): readonly ContractSize[] {
@@ -160,12 +166,12 @@ function readSizes(root: string): readonly ContractSize[] {
   });
 }
 
-/** Generates `docs/security/results.md` from the recorded results and the current sources. */
-export function resultsPage(root: string): string {
+/** Reads the recorded results, and hashes the current sources. */
+export function readResults(root: string): Results {
   const mutation = mutationSummary();
   const mutationOf = (sources: readonly string[]): readonly MutationCounts[] =>
     mutation.filter(({ module }) => sources.some((source) => moduleOf(source) === module));
-  return renderResults({
+  return {
     sources: hashSources(root),
     coverage: readRecord(),
     slither: SLITHER_RECORD.read(root),
@@ -175,5 +181,5 @@ export function resultsPage(root: string): string {
     appMutation: mutationOf(SOURCES.filter((source) => source.startsWith("apps/"))),
     sizes: readSizes(root),
     gas: GAS_RECORD.read(root),
-  });
+  };
 }

@@ -55,7 +55,9 @@ function modulesOf(files: readonly SourceFile[]): ReadonlyMap<string, readonly S
   );
 }
 
-/** Generates `docs/security/scope.md`, which lists the core contracts' files and their sizes. */
+export const SCOPE_PAGE = "docs/security/scope.md";
+
+/** Generates the page that lists the core contracts' files and their sizes. */
 export function scopePage(root: string): string {
   const sources = sourcesOf(root);
   const applications = sources.filter(({ path }) => path.startsWith("apps/"));

@@ -27,5 +27,5 @@ for (const [index, command] of STEPS.entries()) {
 }
 console.log("");
 for (const command of STEPS) console.log(`${failed.includes(command) ? "FAILED" : "ok"} ${command}`);
-console.log(`The results are in docs/security/results.md (${seconds()} s).`);
+console.log(`The results are in docs/benchmarks.md (${seconds()} s).`);
 if (failed.length > 0) process.exitCode = 1;

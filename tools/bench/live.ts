@@ -22,6 +22,10 @@ import { record } from "./record";
 // `npm run bench -- live` plays many real-time duels of light cycles at a site, and measures the site's referee. It also
 // measures what a duel costs the rollup, and what a rollback costs a browser. It needs Linux, anvil and Chromium. A run
 // with the default options is saved.
+//
+// The players use the SDK with a simulated round trip of 40 to 260 ms, and each connection breaks about every 20
+// seconds. There is no reverse proxy and no TLS. The players share the referee's machine, so run this as a user who may
+// raise the referee's priority.
 
 const DEFAULTS = { duels: 100 };
 /** A pair needs about five seconds to start its next duel, so this many pairs keep one duel running at all times. */
@@ -29,11 +33,14 @@ const PAIRS_PER_DUEL = 1.35;
 /** The highest value of each figure that meets its target. */
 const TARGETS = {
   refereeCores: 0.5,
+  /** How long after its due time a tick is sealed, interpolated from the referee's histogram. */
   tickLateP99Ms: 10,
   divergedMatches: 0,
   unpaidMatches: 0,
+  /** The time from seeing the last tick to seeing the payout. */
   payoutP99Ms: 2_000,
   chargeMsPerDuel: 9,
+  /** A rollback of ten ticks in Chromium at fourfold CPU throttling. */
   rollbackMs: 2,
 } as const;
 const DIRECTORY = resolve(__dirname, "../../.data/bench-live");

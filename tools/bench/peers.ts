@@ -18,6 +18,12 @@ import { record } from "./record";
 
 // Runs four of our validators and Hyperlane's TypeScript relayer on the same two chains, and compares their RPC
 // requests, CPU time, disk writes, delivery time and gas. Requires Linux's /proc.
+//
+// Name phases to run only those, and pass `--only-ours` to leave out Hyperlane. `--checkout <folder>` runs the
+// validators from another checkout, and `--validators` limits how many of them. Such runs save no results.
+//
+// The requests per single message are the difference between the phases `single` and `idle`, so work that a relayer
+// repeats only every few minutes can shift them by about 20.
 
 const ROOT = resolve(__dirname, "../..");
 const DIRECTORY = join(ROOT, ".data/bench-peers");

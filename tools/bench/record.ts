@@ -1,6 +1,17 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
+/** The benchmarks whose results file has another name than their command. */
+const BENCHMARK_NAMES: Readonly<Record<string, string>> = {
+  "crosschain-gas": "gas",
+  "crosschain-relay": "relay",
+  "economy-gas": "economy",
+  "game-gas": "game",
+};
+
+/** Returns the argument of `npm run bench` that writes a results file. */
+export const benchmarkName = (file: string): string => BENCHMARK_NAMES[file] ?? file;
+
 const fileOf = (name: string): string => join(__dirname, "results", `${name}.json`);
 
 /** Writes a benchmark's measurements to `results/<name>.json`. */

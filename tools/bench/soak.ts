@@ -17,6 +17,9 @@ import { storageUse, type StorageUse } from "./soak/storageUse";
  * It runs two validators' relayers and a sequencer, with a live network's challenge period and retention windows. Each
  * round moves the clocks of both chains forward, and then sends messages, a deposit and transfers. The relayers renew
  * the signer set, record liveness checks and certify batches in the meantime.
+ *
+ * A slow machine splits the same traffic into more batches, so keep its load steady. If `heapGrowth` is too high, compare
+ * two heap snapshots of the thread whose `thread-<ID>.heap` file grows, under `.data/bench-soak`.
  */
 
 /** The shortest run of at least a year whose rounds divide into thirds. */

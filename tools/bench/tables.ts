@@ -22,6 +22,7 @@ import { measureYardstick, type CpuCost } from "./tables/yardstick";
 
 // Plays many simultaneous games of tic-tac-toe at a site, and compares the site's CPU time with that of a minimal
 // server. The players, the site and the chains all run on this machine. A run with the default options is saved.
+// `--sdk-tables` of the tables use the whole SDK, and the others a thin client that exchanges the same messages.
 // A later run with more tables sets the saved `mostTables` if its moves are fast enough, and withdraws it otherwise.
 // A run that saturates the machine changes nothing.
 

@@ -3,7 +3,7 @@ import { Wallet, formatEther } from "ethers";
 import { TrialUser } from "../../test/support/processes/trial";
 import { record } from "./record";
 
-// Runs the README's three commands for a trial on the rehearsal chain, which has BSC's block time. It measures the time
+// Runs the tutorial's three commands for a trial on the rehearsal chain, which has BSC's block time. It measures the time
 // from the funding to the acknowledgment, the RPC calls of the idle validators, and the funds that `end` returns.
 
 const SETTLE_MS = 20_000;

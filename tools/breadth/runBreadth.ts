@@ -19,7 +19,8 @@ import { coverageProblems, describeResult, problemsOf } from "./verdict";
 import { record } from "../bench/record";
 
 // Runs each feature at a usual size and at ten times that size, and fails if its cost grows faster than it may. The
-// results are saved only if all fixtures run at their default sizes.
+// results are saved only if all fixtures run at their default sizes. To try other inputs, name some fixtures and pass
+// `--percent` or `--seed`.
 
 const FIXTURES: Readonly<Record<string, Fixture>> = {
   "old-chain": oldChain,

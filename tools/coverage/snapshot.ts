@@ -21,7 +21,7 @@ const said = (share: Share): string => `${share.covered} of ${share.all} (${perc
 const row = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
 const code = (text: string): string => `\`${text.replaceAll("|", "\\|")}\``;
 
-/** Formats the results as the Markdown tables that `docs/security/results.md` shows. */
+/** Formats the results as the Markdown tables of the documented test results. */
 export function tables({ total: all, modules, gaps }: CoverageSnapshot): string {
   const named = [...Object.entries(modules).map(([module, stats]) => [`\`${module}\``, stats] as const)];
   const stats = [...named, ["**Total**", all] as const].map(([name, { lines, branches }]) =>

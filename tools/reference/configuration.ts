@@ -4,20 +4,15 @@ import type * as z from "zod";
 import { RELAYER } from "../../relayer/declaration";
 import { siteSchema } from "../../services/supervisor/config/siteSchema";
 import { code, fenced, pageOf, type Pages } from "../docs/blocks";
+import { linkDocuments } from "./documentLinks";
+import { networkParametersPage } from "./networkParameters";
 import { listSettings, type Setting } from "./settings";
-
-function fileBlocks(root: string, path: string, language = "yaml"): readonly string[] {
-  return [`Source: [${code(path)}](../../../${path}).`, fenced(language, readFileSync(join(root, path), "utf8"))];
-}
-
-/** Matches the path of a document in a description, with its anchor. */
-const DOCUMENT = /\bdocs\/[\w/-]+\.md(#[\w-]+)?/g;
 
 function settingItem({ key, type, default: fallback, isRequired, description }: Setting): string {
   const facts = [type];
   if (fallback !== undefined) facts.push(`default ${code(JSON.stringify(fallback))}`);
   else if (isRequired) facts.push("required");
-  const text = description.replaceAll("\n", " ").replace(DOCUMENT, "[$&](../../../$&)");
+  const text = linkDocuments(description.replaceAll("\n", " "));
   return `- ${code(key)} (${facts.join("; ")}): ${text}`;
 }
 
@@ -31,20 +26,16 @@ function programPage(file: string, example: string, schema: z.ZodType): string {
   ]);
 }
 
-/** Generates the pages of the configuration files from their schemas, and that of the deployment parameters. */
+/** Generates the pages of the configuration files, the network parameters and the environment variables. */
 export function configurationPages(root: string): Pages {
-  const deployment = pageOf([
-    "# Deployment parameters",
-    "`npx hardhat deploy` reads its parameters from the file in `deploy/networks` that is named after the network.",
-    "## BNB Smart Chain",
-    ...fileBlocks(root, "deploy/networks/bsc.yaml"),
-    "## BNB Smart Chain testnet",
-    ...fileBlocks(root, "deploy/networks/bscTestnet.yaml"),
-    "## Environment variables",
-    ...fileBlocks(root, ".env.example", "sh"),
+  const environment = pageOf([
+    "# Environment variables",
+    "Tasks read these variables from the shell, or from a copy of [`.env.example`](../../../.env.example).",
+    fenced("sh", readFileSync(join(root, ".env.example"), "utf8")),
   ]);
   return new Map([
-    ["configuration/deployment.md", deployment],
+    ["configuration/network.md", networkParametersPage(root)],
+    ["configuration/environment.md", environment],
     ["configuration/relayer.md", programPage("relayer.yaml", "relayer/config.example.yaml", RELAYER.settings)],
     ["configuration/site.md", programPage("site.yaml", "services/config.example.yaml", siteSchema)],
   ]);

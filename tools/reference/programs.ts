@@ -19,8 +19,8 @@ export const routesPage = (): string =>
   pageOf([
     "# Routes",
     "The relayer and each process of a site serve these routes. The [specification](../specification/README.md) has " +
-      "their parameters and error codes, and the paths that the " +
-      "[web server forwards](../specification/services/web.md#http-api). " +
+      "their signed messages and guarantees, and the paths that the " +
+      "[web server forwards](../specification/services/web.md#forwarding). " +
       "The indexer's routes under `/api` have [their own page](indexer-api.md).",
     ...sections(routeTable),
   ]);
@@ -50,6 +50,6 @@ export const dutiesPage = (): string =>
   pageOf([
     "# Duties",
     "A process that holds a lease must be able to perform these duties. If it keeps failing at one, it " +
-      "[hands over to a standby](../concepts/high-availability.md). Logs and alerts name the duty that is failing.",
+      "[hands over to a standby](../guides/operate/failover.md#how-failover-works). Logs and alerts name the duty that is failing.",
     ...sections(dutyTable),
   ]);

@@ -1,16 +1,10 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join, parse } from "node:path";
+import { benchmarkName } from "../bench/record";
 import { measurements } from "../snapshots/gas";
 import { cell, code, pageOf, table, type Pages } from "../docs/blocks";
 
 const FOLDER = "tools/bench/results";
-/** The benchmarks whose results file has another name than their command. */
-const BENCHMARK_NAMES: Readonly<Record<string, string>> = {
-  "crosschain-gas": "gas",
-  "crosschain-relay": "relay",
-  "economy-gas": "economy",
-  "game-gas": "game",
-};
 
 function resultsSection(root: string, file: string): readonly string[] {
   const { name } = parse(file);
@@ -20,7 +14,7 @@ function resultsSection(root: string, file: string): readonly string[] {
   ]);
   return [
     `## ${name}`,
-    `Measured by ${code(`npm run bench -- ${BENCHMARK_NAMES[name] ?? name}`)}.`,
+    `Measured by ${code(`npm run bench -- ${benchmarkName(name)}`)}.`,
     ...table(["Measurement", "Result"], rows),
   ];
 }
@@ -29,7 +23,7 @@ function resultsSection(root: string, file: string): readonly string[] {
 export function resultPages(root: string): Pages {
   const files = readdirSync(join(root, FOLDER)).filter((file) => file !== "mutation.json");
   const benchmarks = pageOf([
-    "# Benchmarks",
+    "# All benchmark results",
     "These are the results of the last recorded run of each benchmark. Gas figures are the same on every machine. " +
       "Times and rates depend on the machine, which the first section describes. The `layer2` section names a " +
       "machine for each of its parts. The programs in " +

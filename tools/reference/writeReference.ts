@@ -4,6 +4,7 @@ import { dirname, join, posix, resolve } from "node:path";
 import { tasks } from "hardhat";
 import { ROLES } from "../../deploy/roles/roles";
 import { invariantsPage } from "../audit/invariants";
+import { readResults, renderResults } from "../audit/results";
 import { PROJECT_PAGES, titleOf } from "../docs/markdown";
 import { programPages, tasksPage } from "./commands";
 import { configurationPages } from "./configuration";
@@ -64,8 +65,6 @@ function copyProjectPages(): void {
 }
 
 async function main(): Promise<void> {
-  // This throws if an invariant has no test.
-  invariantsPage(ROOT);
   for (const name of readdirSync(REFERENCE)) {
     if (name !== "README.md") rmSync(join(REFERENCE, name), { recursive: true });
   }
@@ -96,6 +95,8 @@ async function main(): Promise<void> {
       ["roles.md", rolesPage()],
       ["constants.md", constantsPage(ROOT, build)],
     ]),
+    invariants: new Map([["invariants.md", invariantsPage(ROOT)]]),
+    "test-results": new Map([["test-results.md", renderResults(readResults(ROOT))]]),
     benchmarks: resultPages(ROOT),
   };
   for (const [name, pages] of Object.entries(sections)) {

@@ -10,8 +10,7 @@ import { NEARLY_REACHED } from "../../services/supervisor/doctor/limitFindings";
 import { recorded } from "../bench/record";
 import { GAME_SECONDS, GAME_TRANSACTIONS } from "../bench/tables/game";
 import { code } from "../docs/blocks";
-import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
-import { peerParts } from "./peers";
+import { alignedTable } from "../docs/generatedParts";
 
 /** BSC's minimum gas price of 0.05 gwei, in BNB. */
 const BNB_PER_GAS = 5e-11;
@@ -49,22 +48,11 @@ const exact = (value: number | bigint): string => value.toLocaleString("en-US");
 /** Formats a figure with two significant digits, which is as precise as the benchmarks are. */
 const rough = (value: number): string => value.toLocaleString("en-US", { maximumSignificantDigits: 2 });
 
-const benchOf = (tables: number): string => `npm run bench -- tables --tables ${tables}`;
-
-/** Updates or checks the capacity figures in the documentation. Returns true if they were current. */
-export function snapshotCapacity(check: boolean): boolean {
-  return ![...capacityPages()].map(([page, text]) => snapshotPage(page, text, check)).includes(false);
-}
-
-/**
- * Returns the pages that quote the rollup's rates and capacity or a relayer's costs, by path. Their generated parts are
- * computed from the rates and from the recorded benchmarks.
- */
-export function capacityPages(): ReadonlyMap<string, string> {
+/** Returns the generated parts of the documentation that quote the rollup's rates and capacity, by name. */
+export function capacityParts(): Readonly<Record<string, string>> {
   const tables = TABLES.parse(recorded("tables"));
   const layer2 = LAYER2.parse(recorded("layer2"));
-  const parts = {
-    summary: summaryOf(tables, layer2),
+  return {
     rollup: rollupTable(layer2),
     games: gamesTable(layer2),
     site: siteTable(tables),
@@ -72,24 +60,7 @@ export function capacityPages(): ReadonlyMap<string, string> {
     scale: scaleTable(tables, layer2),
     rates: ratesTable(),
     follower: followerTables(layer2),
-    ...peerParts(),
   };
-  const pages = [
-    "README.md",
-    "docs/guides/deploy/rpc-providers.md",
-    "docs/guides/operate/capacity.md",
-    "docs/specification/rollup-settlement.md",
-  ];
-  return new Map(pages.map((page) => [page, withParts(page, parts)]));
-}
-
-function summaryOf({ tables, moveP95Ms, mostTables }: Tables, { seatedPlayers }: Layer2): string {
-  return [
-    `One rollup carries about ${rough(seatedPlayers)} seated tic-tac-toe players (\`npm run bench -- layer2\`).`,
-    `With ${exact(tables)} games in progress, 95% of moves reach the opponent within ${exact(moveP95Ms)} ms`,
-    "(`npm run bench -- tables`).",
-    `Two cores carry ${exact(mostTables)} games with that delay below 250 ms (\`${benchOf(mostTables)}\`).`,
-  ].join("\n");
 }
 
 /** Returns the microseconds that a measured segment is charged. */

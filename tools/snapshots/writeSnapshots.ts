@@ -4,13 +4,14 @@ import type { JsonFragment } from "ethers";
 import { artifacts } from "hardhat";
 import type { BuildInfo } from "hardhat/types";
 import { readArguments } from "../arguments";
+import { SCOPE_PAGE, scopePage } from "../audit/scope";
 import { runNode } from "../commands";
 import { isProductionSource } from "../contractSources";
+import { snapshotPage } from "../docs/generatedParts";
 import { snapshotAbi } from "./abiModules";
 import { snapshotAlerts } from "./alertRules";
-import { snapshotAuditPages } from "./auditPages";
-import { snapshotCapacity } from "./capacity";
 import { differences } from "./differences";
+import { snapshotFigures } from "./figures";
 import { snapshotGas } from "./gas";
 import { snapshotPacked } from "./packed";
 import { snapshotRecords } from "./records";
@@ -25,12 +26,12 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  *   read their diffs.
  * - The packed build for `npm start`, and the sample games' bytecode.
  * - The SDK's compiled EVM for game rules.
- * - The audit scope, the list of invariants and the test results in `docs/security`.
+ * - The audit scope in `docs/security`.
  * - The token plan in `docs/concepts/economics.md`.
  * - Prometheus's alerting rules in `ops/prometheus/alerts.yml`.
  * - The example configuration files of the relayer and of a site.
  * - The gas benchmark results.
- * - The rates and the capacity figures in the documentation.
+ * - The rates, the measured figures and the test results in the documentation.
  * - The coverage and mutation testing results, from which deleted contracts are removed.
  *
  * Arguments select a subset. With `--check`, it writes nothing, prints any differences, and exits with code 1 if there
@@ -55,12 +56,12 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   "sample-rules": async (check, contracts) => snapshotSampleRules(await contracts(), check),
   "rules-evm": snapshotRulesEvm,
   records: snapshotRecords,
-  audit: snapshotAuditPages,
+  audit: snapshotAudit,
   "token-plan": snapshotTokenPlan,
   alerts: snapshotAlerts,
   examples: snapshotExamples,
   gas: snapshotGas,
-  capacity: snapshotCapacity,
+  capacity: snapshotFigures,
   vectors: snapshotVectors,
   names: snapshotNames,
 };
@@ -105,6 +106,12 @@ async function production(): Promise<readonly Compiled[]> {
 }
 
 type View = keyof typeof VIEWS;
+
+/** Updates or checks the audit scope and the figures, which include the test results. */
+function snapshotAudit(check: boolean): boolean {
+  const isScopeCurrent = snapshotPage(SCOPE_PAGE, scopePage(resolve(FOLDER, "../..")), check);
+  return snapshotFigures(check) && isScopeCurrent;
+}
 
 async function snapshotVectors(check: boolean): Promise<boolean> {
   const status = await runNode(["--import", "tsx", "tools/snapshots/ledgerVectors.ts", ...(check ? ["--check"] : [])]);
