@@ -3,7 +3,7 @@ import { createKeccak256 } from "../sdk/rules/engine/keccak256";
 
 /**
  * Makes ethers use the keccak256 in WebAssembly, which is far faster than the one in JavaScript: a relayer constantly
- * recomputes hash chains and verifies proofs.
+ * recomputes hash chains and verifies proofs. For 64-byte inputs, it is also faster than `hash-wasm` and `keccak`.
  */
 export async function useFastKeccak(): Promise<void> {
   keccak256.register(await createKeccak256());

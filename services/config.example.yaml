@@ -129,7 +129,7 @@ sequencer:
   # - privateKey: A raw key, written as { privateKey: "0x…" }. Only local chains accept it.
   sender: { keystore: keys/sequencer.json, passwordFile: keys/sequencer.password }
   # PostgreSQL database for the sequencer's log, which a sequencer on several machines needs. Give it a database and a
-  # user of its own, and a synchronous replica. See docs/concepts/high-availability.md. On a site, the environment
+  # user of its own, and a synchronous replica. See docs/guides/operate/postgresql.md. On a site, the environment
   # variable SEQUENCER_DATABASE_URL overrides this setting.
   # e.g. postgres: postgres://sequencer:password@host:5432/sequencer
   # Set this to true for one start to confirm that no other sequencer with this key is running. The sequencer asks for
@@ -388,7 +388,7 @@ identity:
 # PostgreSQL database for all services except the sequencer, the keeper and files. Several sites can share it. The
 # environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file. Every database
 # connection to another host uses verified TLS. For a private certificate authority, add
-# `?sslrootcert=keys/database-ca.pem` to the URL. See docs/guides/operate/failover.md.
+# `?sslrootcert=keys/database-ca.pem` to the URL. See docs/guides/operate/postgresql.md.
 # e.g. postgres: postgres://user:password@host:5432/database
 
 # The machines that run this site together, all with the same configuration file. A machine finds its entry by its

@@ -1,4 +1,4 @@
-# Publishes a GitHub release for each version tag, such as v3.0.0. See docs/guides/operate/builds.md.
+# Publishes a GitHub release for each version tag, such as v3.0.0. See CONTRIBUTING.md.
 name: release
 
 on:

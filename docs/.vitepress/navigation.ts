@@ -1,4 +1,4 @@
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import type { DefaultTheme } from "vitepress";
 import { titleOf } from "../../tools/docs/markdown";
 
@@ -19,7 +19,12 @@ function pagesIn(folder: string, order = ""): Item[] {
     .map((file) => file.slice(0, -".md".length))
     .sort();
   const first = [...names.filter((name) => name === "README"), ...order.split(" ").filter((name) => name !== "")];
-  return [...new Set([...first, ...names])].map((name) => page(`${folder}/${name}`));
+  return [...new Set([...first, ...names])].map((name) => chapter(`${folder}/${name}`));
+}
+
+/** Returns the entry of a page, followed by the pages in the folder of the same name, if there is one. */
+function chapter(path: string): Item {
+  return existsSync(new URL(path, DOCS)) ? { ...page(path), items: pagesIn(path), collapsed: true } : page(path);
 }
 
 const group = (text: string, items: Item[]): Item => ({ text, items, collapsed: true });
@@ -29,7 +34,13 @@ const modules = readdirSync(new URL("reference/contracts", DOCS)).sort();
 const GUIDES_AND_CONCEPTS: Item[] = [
   {
     text: "Introduction",
-    items: [page("README"), ...pagesIn("introduction"), page("WHITEPAPER"), page("project/changelog")],
+    items: [
+      page("README"),
+      ...pagesIn("introduction"),
+      page("benchmarks"),
+      page("WHITEPAPER"),
+      page("project/changelog"),
+    ],
   },
   group("Tutorials", pagesIn("tutorials", "local-network core-contracts testnet-trial first-game first-message")),
   group("How-to guides", [
@@ -37,39 +48,43 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Deploy and administer",
       pagesIn(
         "guides/deploy",
-        "deploy-contracts launch-testnet environment signing rpc-providers safe-changes security-council governance-handover airdrop",
+        "deploy-contracts launch-testnet environment signing transactions rpc-providers safe-changes security-council governance-handover airdrop",
       ),
     ),
     group(
       "Operate",
       pagesIn(
         "guides/operate",
-        "run-deliverer run-validator host-site reverse-proxy several-machines failover remote-signers maintenance backup upgrade monitoring costs runbook hard-forks " +
+        "run-deliverer run-validator sizing containers builds host-site reverse-proxy several-machines postgresql failover remote-signers maintenance backup upgrade monitoring costs runbook hard-forks " +
           "gas-repricing capacity report-validator recover-validators",
       ),
     ),
     group(
       "Build games",
-      pagesIn("guides/games", "rules hidden-information board single-player real-time items versions sdk"),
+      pagesIn(
+        "guides/games",
+        "rules test-rules hidden-information board engines publish versions items single-player real-time single-sign-on sdk",
+      ),
     ),
     group("Send messages", pagesIn("guides/messaging")),
-    group("Use the app", pagesIn("guides/use")),
+    group("Use the app", pagesIn("guides/use", "play deposit-and-withdraw stake")),
     group("Optional applications", pagesIn("guides/apps")),
-    group("Contribute", [page("project/contributing"), ...pagesIn("guides/contribute")]),
+    group("Contribute", [page("project/contributing"), ...pagesIn("guides/contribute", "code-tour testing writing")]),
   ]),
   group(
     "Concepts",
     pagesIn(
       "concepts",
-      "messaging bridging games rollup withdrawals free-moves abuse-protection high-availability state-channels accounts " +
+      "messaging bridging games rollup withdrawals free-moves abuse-protection state-channels accounts " +
         "receivers input validators economics releases",
     ),
   ),
   group("Specification", [
     ...pagesIn(
       "specification",
-      "messaging bridges validators token-and-staking deployment games real-time state-channels rollup-state " +
-        "rollup-settlement sequencer relayer",
+      "messaging bridges relayer validators token-and-staking deployment games game-items real-time state-channels " +
+        "channel-protocol watchtower rollup-state rollup-transactions rollup-settlement rollup-vault followers sequencer " +
+        "sequencer-api seat-lane",
     ),
     group("Services", pagesIn("specification/services")),
     group("Optional applications", pagesIn("specification/apps")),
@@ -77,7 +92,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
   group("Security", [
     ...pagesIn(
       "security",
-      "audit-guide scope results threat-model known-issues before-mainnet admin-powers rollup-risks invariants",
+      "audit-guide scope threat-model services admin-powers keys known-issues rollup-risks bounds testing before-mainnet",
     ),
     page("project/security"),
   ]),
@@ -97,6 +112,8 @@ const REFERENCE: Item[] = [
     page(`reference/${name}`),
   ),
   group("Monitoring", pagesIn("reference/monitoring", "metrics")),
+  page("reference/invariants"),
+  page("reference/test-results"),
   page("reference/results/benchmarks"),
 ];
 

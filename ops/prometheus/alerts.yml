@@ -180,7 +180,7 @@ groups:
             Diagnosis. For PostgreSQL, check that the server is running, has disk space and has free connections. After
             a switchover, check that the URL's host name leads to the new primary. If the log says `Cannot connect
             securely`, follow its advice and see Encrypt the connection
-            (docs/guides/operate/failover.md#encrypt-the-connection). For SQLite, check whether the disk is full or
+            (docs/guides/operate/postgresql.md#encrypt-the-connection). For SQLite, check whether the disk is full or
             read-only.
 
             Fix. Repair the database or the disk. The relayer resumes without a restart. If the database is corrupt,
@@ -798,8 +798,8 @@ groups:
             offender's key counts toward the quorum until it is slashed and a new signer set is published.
 
             Diagnosis. Run `status` to see the validator, the offense
-            (docs/specification/relayer.md#detecting-misbehavior) and the state of the evidence. The log line `validator
-            misbehaved` contains the signatures.
+            (docs/specification/relayer/misbehavior.md#detecting-misbehavior) and the state of the evidence. The log
+            line `validator misbehaved` contains the signatures.
 
             Fix. Notify the guardian, who may need to pause the lanes. By default, a validator's relayer submits the
             proof when its turn comes. If `status` still shows the evidence as `open` after half an hour, submit it
@@ -1278,8 +1278,8 @@ groups:
 
             Diagnosis. Read the log lines with `"part":"node"`, and run `doctor`. The usual cause is an RPC endpoint
             that does not serve old block bodies or blobs. If the rollup is busy, the machine may also be too slow
-            (docs/guides/operate/run-validator.md#size-the-machine), especially if the log says `native secp256k1
-            library is missing`.
+            (docs/guides/operate/sizing.md#size-the-machine), especially if the log says `native secp256k1 library is
+            missing`.
 
             Fix. Add an RPC endpoint that serves the missing data, and restart. If `doctor` reports that the machine is
             too slow, follow its suggestion.
@@ -1814,7 +1814,7 @@ groups:
 
             3. Start the others, and tell your players that the transactions of that moment may have been undone.
 
-            4. Make the replication synchronous (docs/guides/operate/failover.md#prepare-the-database).
+            4. Make the replication synchronous (docs/guides/operate/postgresql.md#prepare-the-database).
           runbook: ops/prometheus/alerts.yml#sequencerlostframes
   - name: sponsor
     rules:

@@ -1,4 +1,4 @@
-// The seat lane is a seated player's own path to the sequencer. See docs/specification/sequencer.md#seat-lane.
+// The seat lane is a seated player's own path to the sequencer. See docs/specification/seat-lane.md.
 
 /** The route that issues and renews seat tokens. */
 export const SEATS_PATH = "/rollup/seats";

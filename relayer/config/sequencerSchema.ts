@@ -20,7 +20,7 @@ export const sequencerSchema = z.strictObject({
     .meta({
       description:
         "PostgreSQL database for the sequencer's log, which a sequencer on several machines needs. Give it a " +
-        "database and a user of its own, and a synchronous replica. See docs/concepts/high-availability.md. On a " +
+        "database and a user of its own, and a synchronous replica. See docs/guides/operate/postgresql.md. On a " +
         "site, the environment variable SEQUENCER_DATABASE_URL overrides this setting.",
       example: "postgres://sequencer:password@host:5432/sequencer",
     }),

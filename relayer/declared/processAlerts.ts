@@ -138,7 +138,7 @@ export const PROCESS_ALERTS: readonly Alert[] = [
       "For PostgreSQL, check that the server is running, has disk space and has free connections. After a " +
       "switchover, check that the URL's host name leads to the new primary. If the log says `Cannot connect " +
       "securely`, follow its advice and see [Encrypt the " +
-      "connection](docs/guides/operate/failover.md#encrypt-the-connection). For SQLite, check whether the disk is " +
+      "connection](docs/guides/operate/postgresql.md#encrypt-the-connection). For SQLite, check whether the disk is " +
       "full or read-only.",
     fix:
       "Repair the database or the disk. The relayer resumes without a restart. If the database is corrupt, [restore " +

@@ -6,7 +6,7 @@ import { requireUsable, unusableFile } from "./unusableFile";
 
 /**
  * An exclusive lock on a file, implemented with SQLite's file locking. The operating system releases the lock when the
- * process ends for any reason.
+ * process ends for any reason. `proper-lockfile` would treat a paused holder as dead, and `fs-ext` needs a compiler.
  */
 export class FileLock {
   private constructor(private readonly database: DatabaseSync) {}

@@ -3,7 +3,7 @@ import { RelayerError } from "../errors";
 import { documentLink } from "../hints";
 
 /** Returns the guide that explains the move from files to PostgreSQL. */
-const moveGuide = (): string => documentLink("docs/guides/operate/failover.md#move-to-postgresql");
+const moveGuide = (): string => documentLink("docs/guides/operate/postgresql.md#move-to-postgresql");
 
 /**
  * Returns the path of the marker that `move-to-postgres` leaves next to a file whose data it has moved. The marker's

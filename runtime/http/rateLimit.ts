@@ -4,7 +4,10 @@ import { growingCache } from "../growingCache";
 /** Maximum number of keys held in memory. The least recently used key is evicted first. */
 const MAX_KEYS = 10_000;
 
-/** Token bucket per key: `perSecond` actions a second, up to `burst` at once. */
+/**
+ * Token bucket per key: `perSecond` actions a second, up to `burst` at once. Unlike `@fastify/rate-limit`, it can also
+ * charge for bytes after a response.
+ */
 export class RateLimit {
   private readonly buckets = growingCache<string, { left: number; at: number }>(MAX_KEYS);
 

@@ -16,7 +16,10 @@ const BEGIN_ATTEMPTS = 500;
 /** Precedes the parameters. Node.js would otherwise take a first one that is an object for the named parameters. */
 const NO_NAMES = {};
 
-/** Returns the Kysely dialect of an open connection. Its transactions take the write lock at once. */
+/**
+ * Returns the Kysely dialect of an open connection. Its transactions take the write lock at once, so that a lock is never
+ * upgraded in the middle of one.
+ */
 export function sqliteDialect(database: DatabaseSync): Dialect {
   const dialect = new SqliteDialect({ database: adapted(database) });
   dialect.createDriver = () => new ImmediateDriver(database);

@@ -12,7 +12,8 @@ interface Waiting {
  * Runs jobs in order in a worker thread, whose script defines them with `serveJobs`.
  *
  * If the thread exits, a new one is started and runs the pending jobs again, so every job must be safe to repeat. If
- * the replacement also exits before completing any job, the pending jobs are rejected.
+ * the replacement also exits before completing any job, the pending jobs are rejected. `piscina` would reject
+ * them at the first exit.
  */
 export class JobThread<Known extends Jobs> {
   private readonly jobs: Waiting[] = [];

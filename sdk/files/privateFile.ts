@@ -2,7 +2,7 @@ import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { hkdf } from "../keys/hkdf";
 
 /*
- * Encrypts private files before they are stored. The format is specified in `docs/specification/apps/world.md` and must never
+ * Encrypts private files before they are stored. The format is specified in `docs/specification/apps/world-files.md` and must never
  * change.
  */
 

@@ -256,7 +256,7 @@ export const SEQUENCER_ALERTS: readonly Alert[] = [
       "2. Start one of them. If it exits with `FOREIGN_BATCH`, the lost part included a posted batch, so start it " +
         "once with `takeOver: true` in the sequencer's settings.",
       "3. Start the others, and tell your players that the transactions of that moment may have been undone.",
-      "4. [Make the replication synchronous](docs/guides/operate/failover.md#prepare-the-database).",
+      "4. [Make the replication synchronous](docs/guides/operate/postgresql.md#prepare-the-database).",
     ],
   },
 ];

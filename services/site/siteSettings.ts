@@ -128,7 +128,7 @@ export const siteSettings = z.strictObject({
       "PostgreSQL database for all services except the sequencer, the keeper and files. Several sites can share " +
       "it. The environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite " +
       "file. Every database connection to another host uses verified TLS. For a private certificate authority, " +
-      "add `?sslrootcert=keys/database-ca.pem` to the URL. See docs/guides/operate/failover.md.",
+      "add `?sslrootcert=keys/database-ca.pem` to the URL. See docs/guides/operate/postgresql.md.",
     example: "postgres://user:password@host:5432/database",
   }),
   machines: machinesSchema.meta({

@@ -22,8 +22,8 @@ const OPERATORS_OWN = [
 ];
 /** Each file with its document, and the ports that are open to others by the name of their service. */
 const FILES = [
-  { file: "compose.yaml", guide: "docs/guides/operate/run-validator.md", open: /^relayer\S* .*:7400$/ },
-  { file: "compose.site.yaml", guide: "docs/guides/operate/host-site.md", open: /^$/ },
+  { file: "compose.yaml", guide: "docs/guides/operate/containers.md", open: /^relayer\S* .*:7400$/ },
+  { file: "compose.site.yaml", guide: "docs/guides/operate/containers.md", open: /^$/ },
 ];
 
 interface Service {

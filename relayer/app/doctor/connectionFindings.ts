@@ -46,7 +46,7 @@ async function connectionFinding(server: string, demands: readonly Demand[]): Pr
   if (limit === undefined) return undefined;
   const needed = demands.reduce((sum, { connections }) => sum + connections, 0);
   const allowed = limit.max - limit.reserved;
-  const guide = documentLink("docs/guides/operate/failover.md#allow-enough-connections");
+  const guide = documentLink("docs/guides/operate/postgresql.md#allow-enough-connections");
   return {
     subject: "database",
     check: `allows enough connections at ${server}`,

@@ -8,7 +8,7 @@ import type { RelayerConfig } from "../../config/config";
 import { find, type Finding } from "./finding";
 
 const SUBJECT = "database";
-const seeGuide = (): string => `See ${documentLink("docs/guides/operate/failover.md#encrypt-the-connection")}`;
+const seeGuide = (): string => `See ${documentLink("docs/guides/operate/postgresql.md#encrypt-the-connection")}`;
 
 /** Returns the URLs of the PostgreSQL databases that a relayer uses. */
 export function databaseUrlsOf({ store, rollup }: RelayerConfig): readonly string[] {

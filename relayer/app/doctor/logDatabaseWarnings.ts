@@ -3,7 +3,7 @@ import { documentLink } from "../../../runtime/hints";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import { parsePostgresUrl } from "../../../runtime/sql/postgresUrl";
 
-const seeGuide = (): string => `See ${documentLink("docs/guides/operate/failover.md#prepare-the-database")}`;
+const seeGuide = (): string => `See ${documentLink("docs/guides/operate/postgresql.md#prepare-the-database")}`;
 
 interface Replication {
   readonly standbys: string;

@@ -29,8 +29,10 @@ describe("The npm package, installed from a Git URL, on a rehearsal chain", () =
   afterEach(() => project.expectPackageUnchanged());
   after(() => project.stop());
 
-  it("runs the README's trial with a site, and keeps its key in the working directory, out of Git's sight", async () => {
-    const [deploy = "", , echo = ""] = (await commandsUnder("README.md", "Deploy to BSC testnet")).map(inPackage);
+  it("runs the tutorial's trial with a site, and keeps its key in the working directory, out of Git's sight", async () => {
+    const [deploy = "", , echo = ""] = (
+      await commandsUnder("docs/tutorials/testnet-trial.md", "Deploy and send a message")
+    ).map(inPackage);
     const deploying = project.open(`${deploy.replace(/ +#.*/, "")} --yes`);
     await deploying.says("Waiting for the funds");
     const [, address] = /Send 0\.05 tBNB to (0x\w{40})/.exec(deploying.output) ?? [];

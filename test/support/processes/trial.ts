@@ -15,7 +15,7 @@ export const REPOSITORY = resolve(__dirname, "../../..");
 const PRELOAD = join(__dirname, "trialUser.cjs");
 const BLOCK_SECONDS = 0.45;
 
-/** The commands of the README's section on deploying. */
+/** The commands of the trial's tutorial. */
 export interface TrialCommands {
   readonly deploy: string;
   readonly run: string;
@@ -23,7 +23,7 @@ export interface TrialCommands {
 }
 
 async function readCommands(): Promise<TrialCommands> {
-  const commands = await commandsUnder("README.md", "Deploy to BSC testnet");
+  const commands = await commandsUnder("docs/tutorials/testnet-trial.md", "Deploy and send a message");
   expect(commands).to.have.lengthOf(3);
   const [deploy = "", run = "", echo = ""] = commands;
   return { deploy, run, echo };
@@ -102,7 +102,7 @@ export class TrialUser {
     await this.chain.node.rpc("anvil_setBalance", [account, toQuantity(parseEther(amount))]);
   }
 
-  /** Runs the README's first command, and sends the 0.05 tBNB that it asks for. Returns its output. */
+  /** Runs the tutorial's first command, and sends the 0.05 tBNB that it asks for. Returns its output. */
   async deploy(): Promise<string> {
     const terminal = this.open(this.commands.deploy);
     await terminal.says("Waiting for the funds");
@@ -114,7 +114,7 @@ export class TrialUser {
     return terminal.output;
   }
 
-  /** Starts the README's second command, and waits until the trial is ready. */
+  /** Starts the tutorial's second command, and waits until the trial is ready. */
   async startTrial(options = ""): Promise<Terminal> {
     const terminal = this.open(options === "" ? this.commands.run : `npm run trial -- ${options}`);
     await terminal.says("Ready.");

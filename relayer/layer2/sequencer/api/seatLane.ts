@@ -11,7 +11,7 @@ import { HttpError } from "../../../../runtime/http/httpError";
 import { isSeat } from "../quotas/source";
 import { busyMessage, type PendingState } from "./apiJson";
 
-// These functions decide what a seat token is good for. See docs/specification/sequencer.md#seat-lane.
+// These functions decide what a seat token is good for. See docs/specification/seat-lane.md.
 
 type State = Pick<PendingState, "leaf">;
 

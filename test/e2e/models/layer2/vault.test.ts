@@ -48,7 +48,7 @@ import {
 } from "../../../support/layer2/vault";
 import { operationCount, scaled } from "../../../support/operationCount";
 
-/** Tests invariants ROLLUP-1 and ROLLUP-7 of docs/specification/rollup-settlement.md. */
+/** Tests invariants ROLLUP-1 and ROLLUP-7 of docs/specification/rollup-vault.md. */
 const STEPS = operationCount(2_100);
 const PLAYERS = 5;
 const CONTRACTS = 2;

@@ -6,7 +6,7 @@ import { REPOSITORY, TrialUser } from "../../../support/processes/trial";
 
 const git = (...args: readonly string[]): string => execFileSync("git", args, { cwd: REPOSITORY, encoding: "utf8" });
 
-describe("The README's three commands for a trial on BSC testnet", () => {
+describe("The tutorial's three commands for a trial on BSC testnet", () => {
   let user: TrialUser;
   before(async () => {
     user = await TrialUser.start();

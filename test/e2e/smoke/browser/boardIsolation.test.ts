@@ -45,7 +45,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
     /** Everything that has reached the foreign server. */
     const leaks: string[] = [];
     const server = createServer(({ url = "" }, response) => response.end(`${leaks.push(url)}`));
-    // Only Chromium can block WebRTC. See docs/security/known-issues.md.
+    // Only Chromium can block WebRTC. See docs/security/known-issues/sites.md.
     const stun = createSocket("udp4").on("message", () => name === "Chromium" && leaks.push("WebRTC"));
 
     const untilInPage = (condition: string) => page.waitForFunction(condition, { polling: 50 });
