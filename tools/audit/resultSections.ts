@@ -183,8 +183,8 @@ export function gasSection({ deployments, functions }: GasRun): Section {
         "gas of the transactions that the tests in `test/contracts` send, including intrinsic gas. The maximum is the highest\n" +
         "that a test used, and [Gas and overflow bounds](../security/bounds.md) has the worst cases. Its share is rounded up. Hardhat's chain\n" +
         "does not enforce the limit, and some tests pass `Gateway.deliver` hundreds of messages, which a relayer would\n" +
-        "[split over several transactions](../security/bounds.md#message-deliveries). A call or deployment that another contract makes has\n" +
-        "no row of its own, and overloads of a function share a row.",
+        "[split over several transactions](../specification/messaging/relaying.md#planning-a-delivery). A call or deployment\n" +
+        "that another contract makes has no row of its own, and overloads of a function share a row.",
       ...headed("### Gas by deployment", gasTable("Contract", deployments)),
       ...headed("### Gas by function", gasTable("Function", functions)),
     ],
