@@ -23,7 +23,7 @@ const MILLION = 1_000_000n * COS;
  */
 const MAX_QUORUM = 300n * MILLION;
 
-/** The default rules on a live network. The white papers do not specify any of these values. */
+/** The default rules on a live network. */
 export const GOVERNANCE: GovernorRules = {
   threshold: MILLION,
   quorum: 10n * MILLION,

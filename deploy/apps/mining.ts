@@ -9,7 +9,7 @@ export interface MiningParameters {
   readonly commissionBps: bigint;
 }
 
-/** The default commission, 1%. The white papers do not specify one. */
+/** The default commission, 1%. */
 const DEFAULTS: MiningParameters = { commissionBps: 100n };
 const KEY = "MINING_COMMISSION_BPS";
 

@@ -10,7 +10,7 @@ export interface PeopleParameters {
   readonly namePrices: readonly bigint[];
 }
 
-/** The default name prices. The white papers do not specify them. */
+/** The default name prices. */
 const DEFAULTS: PeopleParameters = { namePrices: [5_000n * COS, 1_000n * COS, 50n * COS] };
 const KEY = "NAME_PRICES";
 

@@ -10,7 +10,7 @@ export interface PollParameters {
   readonly pollSeconds: readonly bigint[];
 }
 
-/** The default stage lengths. The white papers do not specify them. */
+/** The default stage lengths. */
 const DEFAULTS: PollParameters = { pollSeconds: [DAY, 6n * DAY] };
 const KEY = "POLL_SECONDS";
 

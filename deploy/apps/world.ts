@@ -14,7 +14,7 @@ export interface WorldParameters {
 
 export const ARBITER_ROLE = 13n;
 
-/** The default land price and complaint fee. The white papers do not specify them. */
+/** The default land price and complaint fee. */
 const DEFAULTS: WorldParameters = { landPrice: 100n * COS, complaintFee: 100n * COS };
 
 /** The land's metadata. It can never change, so it must not depend on a server. */

@@ -23,10 +23,7 @@ export interface GameParameters {
   readonly samples: readonly Exclude<keyof typeof SAMPLE_CALL_GAS, "Heist" | "Putt" | "LightCycles">[];
 }
 
-/**
- * The defaults for a live network. The white paper does not specify the revenue shares, and the environment can
- * override them.
- */
+/** The defaults for a live network. The environment can override the revenue shares. */
 export const LIVE_GAMES: GameParameters = {
   developerBps: 7_000n,
   stakersBps: 2_000n,

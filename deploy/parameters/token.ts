@@ -79,9 +79,7 @@ export const COS = parseEther("1");
 /** The total supply of COS, in wei. */
 export const COS_SUPPLY = parseEther("1000000000");
 
-/**
- * The initial allocation of COS, in the order in which it is passed to the token's constructor.
- */
+/** The initial allocation of COS, in the order in which it is passed to the token's constructor. */
 export const COS_SHARES = [
   { holder: "EcosystemVault", bps: 5_000n },
   { holder: "ContributorsVesting", bps: 1_500n },

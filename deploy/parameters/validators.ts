@@ -68,9 +68,7 @@ export interface DelegationParameters {
 
 type RegistryValues = Omit<RegistryParameters, "treasury" | "genesisOperators">;
 
-/**
- * A cellular node costs 1 BNB. Rewards are computed as if at least a tenth of the pool's capacity were staked.
- */
+/** A cellular node costs 1 BNB. Rewards are computed as if at least a tenth of the pool's capacity were staked. */
 const NODE_TERMS = { cellularPrice: parseEther("1"), minTakenBps: 1_000n };
 
 /**

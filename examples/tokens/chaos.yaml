@@ -1,4 +1,4 @@
-# The CHAOS paper's table, for `qsc:create --allocations` (docs/guides/deploy/launch-token.md).
+# The allocations of the example token CHAOS, for `qsc:create --allocations` (docs/guides/deploy/launch-token.md).
 # The accounts are those of a local chain: name your own.
 supply: 10000000
 allocations:

@@ -1,4 +1,4 @@
-# The QOS paper's shares, for `qsc:create --allocations` (docs/guides/deploy/launch-token.md).
+# The allocations of the example token QOS, for `qsc:create --allocations` (docs/guides/deploy/launch-token.md).
 # The accounts are those of a local chain: name your own.
 supply: 10000000000
 allocations:

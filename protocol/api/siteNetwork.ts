@@ -28,7 +28,7 @@ export type Change = string | readonly [topic: string, pushed: unknown];
 /** The maximum number of topics that one client can subscribe to. */
 export const MAX_TOPICS = 24;
 
-/** A period in which a game's free tables award points (COS paper, 9.2). Times are in Unix seconds. */
+/** A period in which a game's free tables award points. Times are in Unix seconds. */
 export interface Tournament {
   readonly gameId: number;
   readonly from: number;

@@ -2,8 +2,7 @@ import * as v from "valibot";
 import { CID } from "./cid";
 
 /*
- * The file formats that describe a parcel's scene and a user's creation in the virtual world (see the Cosmos Cyber
- * Reality paper). Lengths are in meters.
+ * The file formats that describe a parcel's scene and a user's creation in the virtual world. Lengths are in meters.
  */
 
 /** The width of a parcel, in meters. */

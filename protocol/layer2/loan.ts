@@ -2,7 +2,7 @@ import type { TypedDataField } from "ethers";
 
 /**
  * A quota delegation. It lets another address, or the players of one game, use part of the layer 2 quota that a COS
- * staker gets. No money is lent. The CPS paper calls this lending resources.
+ * staker gets. No money is lent.
  *
  * The staker signs it in the rollup's EIP-712 domain. Only sequencers apply it, and the contracts do not enforce it.
  */

@@ -46,8 +46,9 @@ export const VALIDATOR_ALERTS: readonly Alert[] = [
       "Someone may be trying to forge messages, install a signer set or certify an invalid batch. The offender's key " +
       "counts toward the quorum until it is slashed and a new signer set is published.",
     diagnosis:
-      "Run `status` to see the validator, the [offense](docs/specification/relayer/misbehavior.md#detecting-misbehavior) and the " +
-      "state of the evidence. The log line `validator misbehaved` contains the signatures.",
+      "Run `status` to see the validator, the " +
+      "[offense](docs/specification/relayer/misbehavior.md#detecting-misbehavior) and the state of the evidence. " +
+      "The log line `validator misbehaved` contains the signatures.",
     fix:
       "Notify the guardian, who may need to pause the lanes. By default, a validator's relayer submits the proof " +
       "when its turn comes. If `status` still shows the evidence as `open` after half an hour, [submit it " +

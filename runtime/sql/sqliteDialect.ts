@@ -17,8 +17,8 @@ const BEGIN_ATTEMPTS = 500;
 const NO_NAMES = {};
 
 /**
- * Returns the Kysely dialect of an open connection. Its transactions take the write lock at once, so that a lock is never
- * upgraded in the middle of one.
+ * Returns the Kysely dialect of an open connection. Its transactions take the write lock at once, so that a lock is
+ * never upgraded in the middle of one.
  */
 export function sqliteDialect(database: DatabaseSync): Dialect {
   const dialect = new SqliteDialect({ database: adapted(database) });

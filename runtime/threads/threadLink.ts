@@ -3,7 +3,8 @@ import { orAborted } from "../async/abort";
 import { describeError } from "../errors";
 import { packError, unpackError, type PackedError } from "./packedError";
 
-// `comlink` and `birpc` are not used, because they neither pass an `AbortSignal` nor wait for running calls at shutdown.
+// `comlink` and `birpc` are not used, because they neither pass an `AbortSignal` nor wait for running calls at
+// shutdown.
 
 /** Functions that one end of a link offers, by name. Arguments and results are copied. */
 export type Offered = Readonly<Record<string, (...given: never[]) => unknown>>;

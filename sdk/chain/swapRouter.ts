@@ -42,7 +42,7 @@ export interface SwapLimits {
  */
 export const minAmountOut = (amount: bigint, slippageBps: bigint): bigint => amount - (amount * slippageBps) / BPS;
 
-/** A client for a Uniswap V2-style exchange on which every token is paired with COS (QOS paper, section 1.6). */
+/** A client for a Uniswap V2-style exchange on which every token is paired with COS. */
 export class SwapRouter {
   /** @param call Executes `eth_call`. */
   constructor(

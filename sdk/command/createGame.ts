@@ -17,8 +17,7 @@ interface GameManifest {
 
 /**
  * Creates a game project from the template, in a folder that does not exist yet. Returns instructions for the next
- * steps.
- * The project compiles with `solc`, which is a much smaller install than Hardhat.
+ * steps. The project compiles with `solc`, which is a much smaller install than Hardhat.
  * @param built The package's `dist/package` folder, which contains the templates.
  */
 export function createGame(built: string, folder: string, { singlePlayer, realTime }: TemplateOptions): string {

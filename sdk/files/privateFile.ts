@@ -2,8 +2,8 @@ import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { hkdf } from "../keys/hkdf";
 
 /*
- * Encrypts private files before they are stored. The format is specified in `docs/specification/apps/world-files.md` and must never
- * change.
+ * Encrypts private files before they are stored. The format must never change, and is specified in
+ * `docs/specification/apps/world-files.md#private-files`.
  */
 
 type Bytes = Uint8Array<ArrayBuffer>;

@@ -12,7 +12,7 @@ const TABLE = resolve(__dirname, "../../../examples/tokens/chaos.yaml");
 const TOKEN = { name: "Chaos", symbol: "CHAOS", decimals: 18 } as const;
 
 /**
- * Creates the CHAOS token with the allocations from its white paper, as `qsc:create --allocations` does. The issuer was
+ * Creates the CHAOS token with its example allocations, as `qsc:create --allocations` does. The issuer was
  * already certified when it created GOLD.
  */
 export async function seedDistribution({ network: { home, artifacts } }: Seeding): Promise<void> {

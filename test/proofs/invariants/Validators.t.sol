@@ -30,7 +30,7 @@ import {Token} from "../support/StandIns.sol";
 /// The others are outsiders, who never vote for the group's candidates.
 /// @dev An operator is identified by its index, and a set of operators by a bitmap of their indices.
 ///
-/// The active set is never full, there are no delegators, rewards or certificates, and only one kind of offence is
+/// The active set is never full, there are no delegators, rewards or certificates, and only one kind of offense is
 /// proven. The group's share is not checked once fewer than two outsiders were left, or once `ADMIN` has admitted one
 /// of the group's candidates.
 contract ValidatorsCampaign is Campaign {

@@ -76,7 +76,7 @@ export interface Payment {
 
 export const priorityOf = ({ by }: Payment): Priority => (by === "seat" || by === "free" ? by : "paid");
 
-/** Decides which quota pays for a transaction. Allocating resources by stake follows the CPS paper. */
+/** Decides which quota pays for a transaction. */
 export class Quotas {
   private readonly buckets = growingCache<string, { readonly left: number; readonly at: number }>(MAX_BUCKETS);
   /**
