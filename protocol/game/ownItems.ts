@@ -8,7 +8,8 @@ const PLACEHOLDER = "6749eacc178e35ea8d";
 export const needsGameId = (code: string): boolean => code.includes(PLACEHOLDER);
 
 /**
- * Links a rules contract to its game by replacing the `OwnItems` placeholder with the game ID.
+ * Links a rules contract to its game by replacing the `OwnItems` placeholder with the game ID. A constant in the
+ * source would have to differ from network to network.
  * @param code The contract's bytecode, in hex.
  */
 export const withGameId = (code: string, gameId: number | bigint): string =>

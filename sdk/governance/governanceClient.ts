@@ -92,7 +92,8 @@ export class GovernanceClient {
 
   /**
    * Returns the proposals that were created in a range of blocks, oldest first. Their calls and descriptions are stored
-   * only in logs. It adapts to the limits of your RPC endpoint, so a long range can take many requests.
+   * only in logs. It adapts to the limits of your RPC endpoint, so a long range can take many requests. Check a
+   * proposal's `calls` before you vote, because its proposer can write anything in the description.
    *
    * @param fromBlock The first block to search, such as `deployment.contract("StakeGovernor").block`.
    */

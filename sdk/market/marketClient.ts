@@ -201,7 +201,8 @@ export class MarketClient {
   }
 
   /**
-   * Signs an order. Anyone who sees the result can fill it, unless the order has a taker.
+   * Signs an order. Anyone who sees the result can fill it, unless the order has a taker. It stays valid until it is
+   * filled, expires or is cancelled on chain, even if you delete your copy.
    *
    * @param signer The order's maker.
    */

@@ -21,6 +21,7 @@ const SEARCHED_BLOCKS = 5_000n;
 /**
  * Finds the transactions that posted batches. A block is read once for all of its batches, and only their transactions
  * are read if an endpoint has logs. Whole blocks are a last resort, because anyone can fill one with megabytes of data.
+ * A transaction cannot be looked up by its position, because the contract does not know that position.
  */
 export class PostingReader {
   private readonly blocks = new LRUCache<bigint, readonly Posting[]>({ max: CACHED_BLOCKS });

@@ -113,6 +113,7 @@ export class Sealer {
     const state = { ledger: engine.ledger, number, time: recovered.time };
     // Keep a checkpoint from before any batch that can still be rolled back.
     const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
+    // The state is not copied on write, so execution pauses until it has been read. Requests and timers continue.
     await log.checkpoint(number, oldest, encodeState(state));
     this.deps.emit({
       kind: "checkpointed",

@@ -18,6 +18,7 @@ const KEY_BYTES = 6;
 /**
  * A `LedgerCrypto` that caches signers recovered earlier, either during admission or in a worker thread. Each cache
  * entry is used once. Signatures that are not cached are recovered on demand, so results never depend on the cache.
+ * It does not use `lru-cache`, which would clear its whole capacity each time that the cache runs empty.
  */
 export class KnownSigners implements LedgerCrypto {
   readonly keccak256: LedgerCrypto["keccak256"];

@@ -34,6 +34,10 @@ interface Started {
  * Manages the worker thread that runs the L2 roles. If the thread exits, a new one is started and resumes from the
  * state on disk. A child process would outlive a killed parent and keep its locks, but a thread has the drawback that a
  * crash in a native library ends the whole process.
+ *
+ * All roles share the thread, because they share files and game code, and a move takes less time than a message to a
+ * thread for rules would. Keys and the relayer's database stay in the main thread, so that the database has one writer
+ * and the protection against double signing stays next to the key.
  */
 export class Layer2Thread {
   private started: Started | undefined;
