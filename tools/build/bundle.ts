@@ -4,7 +4,8 @@ import { build, type Plugin } from "esbuild";
 import { ENTRY_POINTS, bundleOptions, relativeUrl, writeStartScripts, type EntryPoints } from "./bundleOptions";
 import { licencesOf } from "./licences";
 
-// Builder of the targets `programs` and `devnet` (see `targets.cjs`).
+// Builder of the targets `programs` and `devnet` (see `targets.cjs`). The programs run as bundles so that no compiler
+// is loaded into a process that holds a validator's key. The bundler follows `import`, but not `createRequire`.
 
 const ROOT = resolve(__dirname, "../..");
 

@@ -35,7 +35,12 @@ export function applicationOf(path: string): string | undefined {
   return inApps ?? (name && existsSync(resolve(ROOT, "web/src/features", name, "webApp.ts")) ? name : undefined);
 }
 
-/** Explains why a core file may not import `target`, or returns undefined if it may. Tests may import anything. */
+/**
+ * Explains why a core file may not import `target`, or returns undefined if it may. Tests may import anything.
+ *
+ * The formats of names and scenes belong to the core although only applications create their data, because tasks and the
+ * SDK accept a name for an address, and the file server reads scenes to decide which files to store.
+ */
 export function applicationViolation(file: string, target: string): string | undefined {
   const app = applicationOf(target);
   if (app === undefined || applicationOf(file) !== undefined) return undefined;

@@ -18,7 +18,8 @@ export interface SharedLog {
 
 /**
  * Starts PostgreSQL with a synchronous replica, and the shipped HAProxy configuration. Only the proxy's private address
- * is used, because the public one would replace the IP addresses that simulated players claim to have.
+ * is used, because the public one would replace the IP addresses that simulated players claim to have. The
+ * database is not kept after the run.
  * @param leaderPort The port of that private address.
  */
 export async function startSharedLog(leaderPort: number): Promise<SharedLog> {

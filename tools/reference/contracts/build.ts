@@ -7,6 +7,9 @@ import { astDereferencer, findAll, type ASTDereferencer } from "solidity-ast/uti
 import { loadSolc } from "../../compiler/solc";
 import { isProductionSource } from "../../contractSources";
 
+// The reference reads the compiler's syntax trees itself, because `solidity-docgen` can neither check a function's
+// callers against the table of roles nor list the errors that the function can revert with.
+
 /** A compiled contract or interface from this repository. */
 export interface Compiled {
   readonly name: string;
