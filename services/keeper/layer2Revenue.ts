@@ -71,7 +71,10 @@ class FeeCollector {
     return { token, minimum: await revenueMinimum(this.deps, token, signal), leaves: [] };
   }
 
-  /** Collects a leaf's fees once a day, and no more leaves than the keeper can claim in a day. */
+  /**
+   * Collects a leaf's fees once a day, and no more leaves than the keeper can claim in a day. A restart resets that
+   * count. Royalties are paid with the fees but do not count toward `minimum`, because a seller can pay them to itself.
+   */
   private async collect({ index, asset }: Layer2Revenue, minimum: bigint, signal: AbortSignal): Promise<void> {
     const { sequencer, clock, log } = this.deps;
     const ofAsset = [...this.collected.values()].filter((each) => each === asset);

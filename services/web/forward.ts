@@ -75,6 +75,9 @@ interface ForwardOptions {
  * response is therefore rebuilt from allowlists, and one with a disallowed status or content type becomes a 502
  * `UPSTREAM_UNAVAILABLE`. Only one of the site's own services (`passesToken`) receives the client's token, and may ask for
  * one.
+ *
+ * Restricting the web app's `script-src` to `/assets/` instead would need the public host name, which a reverse proxy
+ * may rewrite.
  */
 export async function forward(
   app: FastifyInstance,

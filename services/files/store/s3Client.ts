@@ -34,6 +34,8 @@ export const s3Failed = (problem: string, cause?: unknown): RelayerError =>
 /**
  * Creates a client that retries after network errors and temporary statuses. All of its requests are idempotent. It
  * uses `aws4fetch` instead of the AWS SDK, because it needs only four kinds of request.
+ *
+ * The tests use a real bucket if `S3_URL`, `S3_KEY` and `S3_SECRET` are set. `S3_URL` must have the bucket in its path.
  */
 export function s3Client(credentials: S3Credentials): S3Client {
   const signer = new AwsClient({ ...credentials, service: "s3" });

@@ -32,6 +32,9 @@ interface Seeding {
  * Creates a seed-only BitTorrent peer (BEP 3, 9 and 10). It responds to incoming connections, but never opens a
  * connection, downloads data or shares the addresses of other peers. A BitTorrent library would add outgoing
  * connections to unknown hosts.
+ *
+ * With `aria2c`, `ipfs` and `openssl` installed, `npx tsx test/services/files/judges.ts` checks that aria2 and Kubo can
+ * download a file.
  */
 export function createSeeder(seeding: Seeding): { readonly server: Server; close(): Promise<void> } {
   const id = Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`);

@@ -117,7 +117,8 @@ export const hasVoted = (user: ConnectedAccount, pollId: string): boolean =>
 
 /**
  * Throws `NOT_COUNTED` unless the vote count of `choice` has increased. It reads the whole poll, so the request reveals
- * nothing about the vote to the site.
+ * nothing about the vote to the site. The check also passes if the keeper drops the ballot while someone else votes for
+ * the same choice.
  */
 async function requireCounted(site: Site, { pollId, choices }: Poll, choice: number): Promise<void> {
   for (const pauseMs of RECOUNTS_MS) {

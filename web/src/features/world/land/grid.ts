@@ -1,3 +1,4 @@
+// The world uses `valibot`, because `zod` would increase the download before the first parcel appears.
 import * as v from "valibot";
 import type { GridParcel } from "../../../../../protocol/api/grid";
 import { CID } from "../../../../../protocol/files/cid";

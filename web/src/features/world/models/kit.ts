@@ -2,7 +2,10 @@ import { untranslated } from "../../../ui/language";
 import { GLOW, drawGlb, type Pen } from "./drawGlb";
 import { CREAM, GOLD, LAMP, RUST, STONE, TEAL, WATER, WOOD } from "./fixtures";
 
-/* The 3D models that anyone can use to build on a parcel. Their doors face south. */
+/*
+ * The 3D models that anyone can use to build on a parcel. Their doors face south. They are generated without `three`,
+ * so that Node.js builds the same files.
+ */
 
 const house =
   (wall: number, roof: number, floors: number) =>
