@@ -30,6 +30,9 @@ import { UnverifiedHeaderRepository } from "./repositories/unverifiedHeaderRepos
 /**
  * All repositories of the store. Each repository method runs as one database transaction or as part of an enclosing
  * one.
+ *
+ * A frequent query must not scan the history of a lane or an account. A retention window can hold many rows, and SQLite
+ * runs on the main thread.
  */
 export class Repositories {
   readonly lanes: LaneRepository;
@@ -149,7 +152,10 @@ export class Store extends Repositories {
     return result;
   }
 
-  /** Checks that the store is writable and has the schema version that this program uses. Rejects otherwise. */
+  /**
+   * Checks that the store is writable and has the schema version that this program uses. Rejects otherwise. The check
+   * writes, because reads still succeed on a full disk, a read-only file or a standby server.
+   */
   async check(): Promise<void> {
     await requireVersion(this.engine);
     // SQLite skips a write that changes nothing, so the count must change.

@@ -30,7 +30,10 @@ const UNVERIFIED_HEADERS = 1_024;
  */
 const EPOCHS_PER_PAGE = 4;
 
-/** Collects one peer's signatures for one lane and verifies each. */
+/**
+ * Collects one peer's signatures for one lane and verifies each. Because signatures are fetched per signer, the source
+ * block can serve as a cursor without skipping a signature that arrives late.
+ */
 export class Collector {
   private after: bigint | undefined;
   private rewoundAt = Number.NEGATIVE_INFINITY;

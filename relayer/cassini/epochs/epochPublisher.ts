@@ -21,8 +21,9 @@ const PUBLICATION_TURN = "0x7075626c69636174696f6e";
  * Publishes the registry's validator set as the authority gateway's next epoch, as soon as the registry allows it. That
  * happens after the set has changed, or when it must be renewed before it expires.
  *
- * Before publishing, it moves eligible standby validators into the active set, one per turn. The first epoch is
- * published during deployment instead.
+ * Before publishing, it moves eligible standby validators into the active set, one per turn. Doing so earlier would
+ * gain nothing, because the signer set changes only with a new epoch. The first epoch is published during deployment
+ * instead.
  */
 export class EpochPublisher {
   private since: { readonly at: string; readonly time: number } | undefined;

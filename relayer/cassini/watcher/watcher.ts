@@ -224,7 +224,8 @@ export class Watcher {
   /**
    * Checks that the newest lane header has the correct source block, which is the block at which the lane reached the
    * header's state. The hash chains do not cover block numbers, so an RPC endpoint could report a wrong one, and no
-   * other validator would sign that header. Older headers do not need this check.
+   * other validator would sign that header. Older headers do not need this check, because the newest one covers them.
+   * An older header with a wrong block is useless but harmless, since its sequence numbers and heads are still correct.
    *
    * Returns undefined if the block is correct, or if no RPC node can prove the surrounding states any more.
    */

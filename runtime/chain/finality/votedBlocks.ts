@@ -38,6 +38,8 @@ interface Claim {
 /**
  * A BSC light client. It provides final blocks that are proven by the votes of two thirds of BSC's validators. RPC
  * endpoints can withhold blocks but cannot forge them, so one honest endpoint is enough.
+ *
+ * It starts from a recent trusted block, because following BSC from its genesis block would take years of headers.
  */
 export class VotedBlocks implements FinalBlocks {
   private readonly blocks = new LRUCache<bigint, VerifiedHeader>({ max: CACHED_BLOCKS });

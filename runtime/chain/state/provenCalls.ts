@@ -145,7 +145,10 @@ function blockOf({ number, timestamp }: VerifiedBlock, onSeen: () => void): Bloc
   return { header };
 }
 
-/** Executes view functions locally over proven state, without trust in any endpoint. */
+/**
+ * Executes view functions locally over proven state, without trust in any endpoint. An `eth_call` would trust the
+ * providers even with a quorum. The SDK's own EVM is not used, because it supports only the opcodes of game rules.
+ */
 export class ProvenCalls {
   /** Slots that the last call of each function read; the next call reads mostly the same. */
   private readonly slots = new LRUCache<string, Slots>({ max: CACHED_FUNCTIONS });
