@@ -1,11 +1,14 @@
+import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { NETWORK_KEYS } from "../../deploy/networkFile";
+import { parse } from "yaml";
 import { networkParametersPage } from "../../tools/reference/networkParameters";
 
 describe("The page of network parameters", () => {
-  it("has a row and a description for every parameter", () => {
+  it("has a row and a description for every parameter of the mainnet's file", () => {
     const page = networkParametersPage(".");
-    for (const key of NETWORK_KEYS) {
+    const keys = Object.keys(parse(readFileSync("deploy/networks/bsc.yaml", "utf8")));
+    expect(keys).to.include("MULTISIG");
+    for (const key of keys) {
       expect(page).to.contain(`| \`${key}\` |`);
       expect(page).to.match(new RegExp(`^\\*\\*\`${key}\`\\.\\*\\* \\S`, "m"));
     }

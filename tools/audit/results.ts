@@ -152,8 +152,11 @@ export function renderResults(results: Results): string {
 /** Renders the summary that the page of benchmarks shows. */
 export function summarizeResults(results: Results): string {
   const rows = checksOf(results).map((check) => [check.title, statusOf(check), check.summary, code(check.command)]);
-  const hash = `The contracts' sources have the hash ${code(results.sources)}.`;
-  return `${alignedTable(["Check", "Status", "Result", "Command"], rows)}\n\n${hash}`;
+  return [
+    alignedTable(["Check", "Status", "Result", "Command"], rows),
+    `The contracts' sources have the hash ${code(results.sources)}, which this command prints:`,
+    fenced("sh", HASH_COMMAND),
+  ].join("\n\n");
 }
 
 function readSizes(root: string): readonly ContractSize[] {

@@ -37,7 +37,8 @@ export function networkParametersPage(root: string): string {
   return pageOf([
     "# Network parameters",
     "`npx hardhat deploy` reads these parameters from the file in [`deploy/networks`](../../../deploy/networks) that is " +
-      "named after the network. The descriptions below are those of the mainnet's file.",
+      "named after the network. The descriptions below are those of the mainnet's file. A remote chain has further " +
+      "parameters, which are described with the [environment variables](environment.md).",
     ...table(["Parameter", "BSC", "BSC testnet"], rows),
     ...mainnet.flatMap(descriptionOf),
   ]);
