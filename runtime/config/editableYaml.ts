@@ -3,6 +3,7 @@ import * as z from "zod";
 import { DocumentError, describeProblem, parseDocument, yamlTree } from "../../protocol/input/document";
 import { requireDecoded } from "../../protocol/input/text";
 import { readUserText } from "../../sdk/store/userFile";
+import { rewriteFile } from "../files/operatorFiles";
 import { configError, requireParsed } from "./settings";
 import { linesOf } from "../../protocol/input/lines";
 
@@ -15,8 +16,8 @@ export function formatYaml(document: Document, original: string): string {
 /** A YAML file whose comments, and the spelling of whose values, survive a change. */
 export interface EditableYaml {
   readonly document: Document;
-  /** Returns the file's new text. */
-  readonly format: () => string;
+  /** Writes the changed document. Throws FILE_UNUSABLE if that fails, and the file then has its old text. */
+  readonly save: () => Promise<void>;
 }
 
 /**
@@ -33,5 +34,5 @@ export function editableYaml(path: string): EditableYaml {
     throw configError(error.problems.map((problem) => `${path}, ${describeProblem(problem)}`));
   }
   const document = yamlTree(text);
-  return { document, format: () => formatYaml(document, text) };
+  return { document, save: () => rewriteFile(path, formatYaml(document, text)) };
 }

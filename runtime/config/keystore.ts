@@ -1,5 +1,5 @@
 import { SigningKey, computeAddress, encryptKeystoreJson, getAddress, type HDNodeWallet, type Wallet } from "ethers";
-import { stat, writeFile } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { certificateDigest, type Certificate, type RollupTarget } from "../../protocol/layer2/batches/certificate";
 import {
   headerDigest,
@@ -8,6 +8,7 @@ import {
   type Rotation,
   type Target,
 } from "../../protocol/crosschain/header";
+import { createPrivateFile } from "../files/operatorFiles";
 import type { AttestationSigner, CertificateSigner } from "../ports";
 import { misreadKeystoreWarning, openWithPasswordFile } from "../secrets/misreadPassword";
 import { passwordIn, readPasswordFile } from "../secrets/passwordFile";
@@ -125,11 +126,10 @@ export async function writeKeystore(
   const json = await encryptKeystoreJson({ address, privateKey }, password, {
     scrypt: { N: options.light ? LIGHT_SCRYPT_N : SCRYPT_N, r: 8, p: 1 },
   });
-  try {
-    await writeFile(path, `${json}\n`, { flag: "wx", mode: 0o600 });
-  } catch (error) {
+  const isCreated = await createPrivateFile(path, `${json}\n`).catch((error: unknown) => {
     throw keystoreError(`the keystore cannot be written: ${path}`, path, error);
-  }
+  });
+  if (!isCreated) throw keystoreError(`the keystore cannot be written, because the file exists: ${path}`, path);
   return address;
 }
 

@@ -1,4 +1,3 @@
-import { writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { formatEther } from "ethers";
 import { nativeSymbolOf } from "../../protocol/chains";
@@ -47,13 +46,13 @@ export async function addKeeper(site: SiteConfig): Promise<readonly string[]> {
   const { path, chains, layout } = site;
   if (hasKeeper(site)) return [`${path} already has a keeper.`];
   const [home] = chains;
-  const { document, format } = editableYaml(path);
+  const { document, save } = editableYaml(path);
   const key = await keeperKey(site);
   // The first web machine receives the players' ballots.
   const at = layout.machines.findIndex(({ roles }) => roles.includes("web"));
   const machine = layout.machines[at];
   document.setIn(machine === undefined ? ["keeper"] : ["machines", at, "keeper"], { sender: key.source });
-  await writeFile(path, format(), { flush: true });
+  await save();
   const amount = `${formatEther(gasMoney(new ChainAccess(home)))} ${nativeSymbolOf(home.chainId)}`;
   return [
     `Added a keeper to ${path}. Back up its key, ${key.keystore}.`,

@@ -1,4 +1,3 @@
-import { writeFile } from "node:fs/promises";
 import { Scalar, isSeq } from "yaml";
 import { cleanText } from "../../../protocol/input/text";
 import { editableYaml } from "../../../runtime/config/editableYaml";
@@ -10,7 +9,7 @@ import { configError } from "../../../runtime/config/settings";
  * @throws CONFIG_INVALID if the setting already holds a different address, or if the file cannot be edited.
  */
 export async function enrol(file: string, key: string, address: string): Promise<void> {
-  const { document: values, format } = editableYaml(file);
+  const { document: values, save } = editableYaml(file);
   const present: unknown = values.get(key);
   // Quote the address, because other YAML parsers would read it as a hexadecimal number.
   const entry = Object.assign(new Scalar(address), { type: Scalar.QUOTE_DOUBLE });
@@ -27,5 +26,5 @@ export async function enrol(file: string, key: string, address: string): Promise
       `${file}: ${key} is already set to ${String(present)}. Clear the value, or use the keystore of that account.`,
     ]);
   }
-  await writeFile(file, format());
+  await save();
 }

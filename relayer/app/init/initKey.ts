@@ -1,11 +1,12 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { hexlify } from "ethers";
 import { keystoreAddress, writeKeystore } from "../../../runtime/config/keystore";
+import { createPrivateFile } from "../../../runtime/files/operatorFiles";
 import { passwordFileOf, readNewPassword } from "../../../runtime/secrets/passwordFile";
 import { terminalPrompt } from "../../../runtime/secrets/passwordPrompt";
+import { createFolder, nodeFileSystem } from "../../../sdk/store/fileSystem";
 import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 
 /** A key's address and files. */
@@ -30,8 +31,8 @@ export async function initKey(parent: string, name: string): Promise<InitKey> {
   keepOutOfGit(keystore, 0o700);
   keepOutOfGit(passwordFile, 0o700);
   if (!existsSync(keystore)) {
-    await mkdir(folder, { recursive: true, mode: 0o700 });
-    if (!existsSync(passwordFile)) await writeFile(passwordFile, randomBytes(24).toString("hex"), { mode: 0o600 });
+    await createFolder(nodeFileSystem, folder, 0o700);
+    await createPrivateFile(passwordFile, randomBytes(24).toString("hex"));
     const password = readNewPassword(passwordFile, "KEYSTORE_INVALID");
     await writeKeystore(keystore, hexlify(randomBytes(32)), password, { light: false });
   }

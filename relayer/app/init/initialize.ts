@@ -6,6 +6,7 @@ import { stringify } from "yaml";
 import { isBsc, nativeSymbolOf } from "../../../protocol/chains";
 import { recentEpochBlock } from "../../../runtime/chain/finality/recentEpochBlock";
 import { configError } from "../../../runtime/config/settings";
+import { createPrivateFile } from "../../../runtime/files/operatorFiles";
 import { exampleConfigLink, programCommand, taskCommand } from "../../../runtime/hints";
 import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
@@ -159,10 +160,8 @@ export async function initialize(
   const text = `# Written by \`${name} init\`. ${example} explains every key.\n`;
   // Make the file private, because an RPC URL may contain an API key.
   keepOutOfGit(config);
-  await writeFile(config, text + stringify({ chains, ...settings }), {
-    flag: "wx",
-    mode: 0o600,
-  });
+  const isCreated = await createPrivateFile(config, text + stringify({ chains, ...settings }));
+  if (!isCreated) throw configError([`${config} was created by another command in the meantime, and is unchanged.`]);
   const symbol = nativeSymbolOf(home.chain.chainId);
   const all = [
     `Compare the hash of block ${block.number} with two sources that are independent of each other and of your ` +
