@@ -9,7 +9,7 @@ import {
   type Document,
   type SchemaOptions,
 } from "yaml";
-import type * as z from "zod";
+import * as z from "zod";
 import { counted } from "../counted";
 import { exceededByAliases, exceededLimit } from "./documentLimits";
 import { InputError, tryParse } from "./inputError";
@@ -148,7 +148,7 @@ class Source {
   /** Returns the digits that follow the unquoted number at `path` and a comma without a space. */
   digitsAfter(path: KeyPath): string | undefined {
     const { node } = this.find(path);
-    if (!isScalar(node) || node.type !== "PLAIN" || !/^-?\d[\d.]*$/.test(node.source ?? "")) return undefined;
+    if (!isScalar(node) || node.type !== "PLAIN" || !mayBeNumber(node.source ?? "")) return undefined;
     return /^,-?(\d+)/.exec(this.text.slice(node.range?.[1]))?.[1];
   }
 
@@ -190,6 +190,11 @@ class Source {
   private lineAt(offset = 0): number {
     return this.lines.linePos(Math.max(0, offset)).line;
   }
+}
+
+/** Returns true for digits and points, unless they form an IP address. */
+function mayBeNumber(source: string): boolean {
+  return /^-?\d[\d.]*$/.test(source) && !z.regexes.ipv4.test(source);
 }
 
 /** Returns true for an address or a hash, and for a number with more digits than a JavaScript number keeps. */

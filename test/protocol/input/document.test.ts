@@ -47,6 +47,15 @@ describe("parseDocument", () => {
     expect(items?.[0]?.price).to.equal(1_234_567_123_456_789_012_345_678n);
   });
 
+  it("reads a list of IP addresses that has no spaces after its commas", () => {
+    const list = z.strictObject({ proxies: z.array(z.string()) });
+    const proxies = ["127.0.0.1", "192.168.100.200", "172.16.0.0/12", "10.0.0.2", "2001:db8::1"];
+    expect(parseDocument(`proxies: [${proxies.join(",")}]`, list, "yaml")).to.deep.equal({ proxies });
+    for (const number of ["3,2", "1,000.5", "1.000.000.000,5"]) {
+      expect(() => parseDocument(`proxies: [${number}]`, list, "yaml"), number).to.throw(DocumentError);
+    }
+  });
+
   it("names the line of each unknown key, and the nearest known one", () => {
     const text = "rakeBPS: 250\nitems:\n  - name: a\n    price: 1\n    prcie: 2\nkey:\n  rpc: a\n  zebra: b\n";
     expect(problemsOf(`${text}caps: { BNB: 1 }`)).to.have.members([
