@@ -1,7 +1,7 @@
 import { hash, randomUUID } from "node:crypto";
 import { FIRST_VERSION } from "../../protocol/storedVersion";
-import { RecordError } from "./recordError";
-import { hasRecord, readRecord, recordPath, removeRecord, writeRecord, type Step } from "./recordFile";
+import { RecordError, UnusableFolderError, ignoreUnusableFolder } from "./recordError";
+import { changeRecord, hasRecord, readRecord, recordPath, removeRecord, writeRecord, type Step } from "./recordFile";
 import { RecordedReads } from "./recordedReads";
 import { isStoredReceipt } from "./storedReceipt";
 
@@ -32,8 +32,8 @@ const TAKEN_OVER = "Another run of this command is in progress or has finished i
  * responses and the results of the finished steps, so it takes the same path without sending anything, even though the
  * chain has changed. After the last recorded step, it reads from the chain again.
  *
- * There is no lock that a killed run could leave behind. Instead, a new run takes over the record, and the older one
- * stops at its next step.
+ * A run locks the file only while it changes it. A new run takes over the record, and the older one stops at its next
+ * step.
  */
 export class CommandRecord {
   /** When an earlier run wrote its last step, in ISO 8601. */
@@ -44,6 +44,11 @@ export class CommandRecord {
   private steps: readonly Step[] = [];
   /** The steps in the file. Undefined while there is no file. */
   private savedSteps: readonly Step[] | undefined;
+  /** The owner that this run last saw in the file. It is another run if the file could not be taken over. */
+  private savedOwner: string | undefined;
+  /** What the file held before the step in flight took the place of an {@link outdatedStep}. */
+  private overwrittenSteps: readonly Step[] | undefined;
+  private warn: ((line: string) => void) | undefined;
   /** The number of steps that this run has passed. */
   private position = 0;
   private reads = new RecordedReads();
@@ -91,23 +96,15 @@ export class CommandRecord {
     return this.command && recordPath(genesisHash, account, this.idOf(this.command));
   }
 
-  /** Chooses the record's file, and takes over any steps in it. */
-  async open(genesisHash: string, account: string): Promise<void> {
-    this.location = this.pathFor(genesisHash, account);
-    if (this.location === undefined) return;
-    const found = await readRecord(this.location);
-    if (found === undefined) return;
-    await writeRecord(this.location, { ...found, owner: this.owner });
-    this.steps = found.steps;
-    this.savedSteps = found.steps;
-    this.position = found.steps.length;
-    this.interruptedAt = found.time;
-    for (const { done } of found.steps) this.noteBlock(done?.result);
-  }
-
-  /** Goes on without a file, so that the command is not protected from an interruption. */
-  detach(): void {
-    this.location = undefined;
+  /**
+   * Chooses the record's file, and takes over any steps in it. An unusable folder is reported only when a step must be
+   * saved, because an emergency step goes ahead without it.
+   */
+  async open(genesisHash: string, account: string, say?: (line: string) => void): Promise<void> {
+    const path = this.pathFor(genesisHash, account);
+    this.location = path;
+    this.warn = say;
+    if (path !== undefined) await changeRecord(path, () => this.takeOver(path)).catch(ignoreUnusableFolder);
   }
 
   /**
@@ -168,7 +165,10 @@ export class CommandRecord {
       throw new RecordError(`The outcome of this step is still unknown: ${last.what}. Run this command again.`);
     }
     const reads = isUpdate ? last.reads : this.reads.responses;
-    await this.save([...(isUpdate ? this.steps.slice(0, -1) : this.steps), { ...step, isRepeatable, reads }]);
+    if (!isUpdate) this.overwrittenSteps = this.outdatedStep === undefined ? undefined : this.savedSteps;
+    const steps = [...(isUpdate ? this.steps.slice(0, -1) : this.steps), { ...step, isRepeatable, reads }];
+    await this.save(steps, step);
+    this.steps = steps;
     if (!isUpdate) this.position = this.steps.length;
   }
 
@@ -177,33 +177,61 @@ export class CommandRecord {
     const { what, digest, isRepeatable, emergency, reads } = this.steps.at(-1) as Step;
     const step = { what, digest, isRepeatable: isRepeatable || done.hasFailed === true, emergency, reads, done };
     this.noteBlock(done.result);
-    await this.save([...this.steps.slice(0, -1), step]);
+    const steps = [...this.steps.slice(0, -1), step];
+    await this.save(steps, step);
+    this.steps = steps;
     this.moveTo(this.steps.length);
   }
 
-  /** Forgets the step in flight, if there is one. Call it only if that step can never take effect. */
+  /**
+   * Forgets the step in flight, if there is one. Call it only if that step can never take effect. An outdated step that
+   * it has overwritten returns to the file, because that one may be what has used the nonce.
+   */
   async drop(): Promise<void> {
     const settled = this.steps.filter(({ done }) => done !== undefined);
-    if (settled.length < this.steps.length) await this.save(settled);
+    const { stepInFlight } = this;
+    if (stepInFlight !== undefined) await this.save(this.overwrittenSteps ?? settled, stepInFlight);
+    this.steps = settled;
     this.position = Math.min(this.position, settled.length);
   }
 
   /** Deletes the record, so that running the command again starts it from the beginning. */
   async discard(): Promise<void> {
     const path = this.location;
-    if (path !== undefined && this.savedSteps !== undefined && (await this.isOwner(path))) await removeRecord(path);
+    if (path !== undefined && this.savedSteps !== undefined) {
+      await changeRecord(path, async () => {
+        if (await this.isOwner(path)) await removeRecord(path);
+      });
+    }
     this.savedSteps = undefined;
+    this.savedOwner = undefined;
     this.steps = [];
     this.lastBlock = 0;
     this.moveTo(0);
   }
 
-  /** Ends a run that has failed. Returns true if the record stays, because a later run needs it. */
+  /**
+   * Ends a run that has failed. Returns true if the record stays, because a later run needs it. It never throws, which
+   * would hide the run's own error.
+   */
   async suspend(): Promise<boolean> {
     const path = this.location;
-    if (path !== undefined && isWorthKeeping(this.savedSteps ?? [])) return this.isOwner(path);
-    await this.discard();
+    if (path !== undefined && isWorthKeeping(this.savedSteps ?? [])) return this.isOwner(path).catch(() => true);
+    await this.discard().catch(() => undefined);
     return false;
+  }
+
+  private async takeOver(path: string): Promise<void> {
+    const found = await readRecord(path);
+    if (found === undefined) return;
+    this.steps = found.steps;
+    this.savedSteps = found.steps;
+    this.savedOwner = found.owner;
+    this.position = found.steps.length;
+    this.interruptedAt = found.time;
+    for (const { done } of found.steps) this.noteBlock(done?.result);
+    await writeRecord(path, { ...found, owner: this.owner });
+    this.savedOwner = this.owner;
   }
 
   private noteBlock(result: unknown): void {
@@ -215,20 +243,29 @@ export class CommandRecord {
     this.reads = new RecordedReads(this.steps[position]?.reads);
   }
 
-  private async save(steps: readonly Step[]): Promise<void> {
+  /** Writes the file. A failure is only reported if the step that has changed is an emergency measure. */
+  private async save(steps: readonly Step[], { emergency }: Pick<Step, "emergency">): Promise<void> {
     const { command, location, owner } = this;
-    if (command !== undefined && location !== undefined) {
-      if (!(await this.isOwner(location))) throw new RecordError(TAKEN_OVER);
-      const time = new Date().toISOString();
-      await writeRecord(location, { version: FIRST_VERSION, command: command.line, owner, time, steps });
+    if (command === undefined || location === undefined) return;
+    try {
+      await changeRecord(location, async () => {
+        if (!(await this.isOwner(location))) throw new RecordError(TAKEN_OVER);
+        const time = new Date().toISOString();
+        await writeRecord(location, { version: FIRST_VERSION, command: command.line, owner, time, steps });
+      });
       this.savedSteps = steps;
+      this.savedOwner = owner;
+    } catch (error) {
+      if (!(error instanceof UnusableFolderError) || emergency === undefined) throw error;
+      this.warn?.(`${error.message} This transaction is urgent, so it is sent without one.`);
+      // One warning is enough.
+      this.warn = undefined;
     }
-    this.steps = steps;
   }
 
   private async isOwner(path: string): Promise<boolean> {
     const found = await readRecord(path);
-    return found?.owner === (this.savedSteps === undefined ? undefined : this.owner);
+    return found?.owner === this.owner || found?.owner === this.savedOwner;
   }
 
   /** Includes the chain ID, because a local fork has the genesis block of its chain. */

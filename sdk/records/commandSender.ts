@@ -6,7 +6,7 @@ import { digestOf, type CommandRecord } from "./commandRecord";
 import { NonceChooser } from "./nonceChooser";
 import { cancelStep, describeRecord, holdsNonce, otherRecords } from "./otherRecords";
 import type { Step } from "./recordFile";
-import { RecordError, UnusableFolderError } from "./recordError";
+import { RecordError } from "./recordError";
 import { resumeCommand, type Resumption } from "./resumeCommand";
 import { explainFailure } from "./sendFailure";
 import { restoreReceipt, storeReceipt } from "./storedReceipt";
@@ -65,7 +65,7 @@ export class CommandSender {
     const options = { ...given, ...(await withDefaults(provider, given)) };
     const genesis = await provider.getBlock(0);
     if (genesis?.hash == null) throw new RecordError("The RPC endpoint does not serve block 0. Use another one.");
-    await record.open(genesis.hash, account);
+    await record.open(genesis.hash, account, options.say);
     for (const other of await otherRecords(record.path, options.say)) options.say?.(describeRecord(other));
     const nonces = new NonceChooser(provider, account, options.nonce, options);
     const unsent = record.history.length > 0 ? await resumeCommand(record, signer, nonces, options) : undefined;
@@ -118,7 +118,7 @@ export class CommandSender {
     const record = async (transaction: InFlight): Promise<void> => {
       const emergency = step.isEmergency === true ? { to: request.to as string, data: transaction.data } : undefined;
       const isRepeatable = step.isRepeatable === true;
-      await this.begin({ what, digest, isRepeatable, emergency, namedNonce: this.options.nonce, transaction });
+      await this.record.begin({ what, digest, isRepeatable, emergency, namedNonce: this.options.nonce, transaction });
       sent = transaction;
     };
     const usual = { ...this.options, ...step, record, mayDisplace: replaces !== undefined };
@@ -142,17 +142,6 @@ export class CommandSender {
     await this.record.finish({ hash: receipt.hash, result: storeReceipt(receipt, usedNonce) });
     if (sent?.isSentByWallet === false) await this.cancelDisplaced(usedNonce, receipt, digest);
     return receipt;
-  }
-
-  private async begin(step: Omit<Step, "reads" | "done">): Promise<void> {
-    try {
-      await this.record.begin(step);
-    } catch (error) {
-      if (!(error instanceof UnusableFolderError) || step.emergency === undefined) throw error;
-      this.options.say?.(`${error.message} This transaction is urgent, so it is sent without one.`);
-      this.record.detach();
-      await this.record.begin(step);
-    }
   }
 
   /** Keeps a failed step in the record if it can still take effect. Returns true if another transaction has its nonce. */

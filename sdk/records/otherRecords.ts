@@ -1,6 +1,7 @@
 import type { TransactionReceipt } from "ethers";
 import { hashesOf } from "../chain/awaitReceipt";
 import { isWorthKeeping } from "./commandRecord";
+import { ignoreUnusableFolder } from "./recordError";
 import { readRecord, recordsBeside, removeRecord, writeRecord, type RecordContent } from "./recordFile";
 
 /** The record of another unfinished command for the same chain and account. */
@@ -45,10 +46,14 @@ export async function cancelStep(
   if (!hashesOf(step.transaction).includes(receipt.hash)) await removeLastStep(other, say);
 }
 
-/** Removes a record's step in flight, which can never take effect, and says so. */
+/**
+ * Removes a record's step in flight, which can never take effect, and says so. If the record cannot be changed, its
+ * command finds that out by itself, or asks its user.
+ */
 export async function removeLastStep(other: OtherRecord, say?: (line: string) => void): Promise<void> {
   const { path, ...content } = other;
   const steps = content.steps.slice(0, -1);
-  await (isWorthKeeping(steps) ? writeRecord(path, { ...content, steps }) : removeRecord(path));
+  const change = isWorthKeeping(steps) ? writeRecord(path, { ...content, steps }) : removeRecord(path);
+  await change.catch(ignoreUnusableFolder);
   say?.(`  the last step of \`${other.command}\` was not sent, so run it again if you still want it`);
 }

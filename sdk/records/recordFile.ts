@@ -1,8 +1,10 @@
 import { glob, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import * as z from "zod";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile, syncFolder } from "../store/fileSystem";
+import { FolderLock } from "../store/folderLock";
 import { userFolder } from "../store/userFolder";
 import { RecordError, UnusableFolderError } from "./recordError";
 
@@ -65,6 +67,10 @@ export type Response = z.infer<typeof RESPONSE>;
 export type Step = Readonly<z.infer<typeof STEP>>;
 export type RecordContent = Readonly<z.infer<typeof RECORD>>;
 
+const LOCK_POLL_MS = 20;
+/** With this many attempts, a run waits ten seconds for a lock. */
+const LOCK_ATTEMPTS = 500;
+
 const recordsFolder = (): string => join(userFolder("state"), "commands");
 
 export function recordPath(genesisHash: string, account: string, commandId: string): string {
@@ -118,8 +124,37 @@ export async function writeRecord(path: string, content: RecordContent): Promise
 }
 
 export async function removeRecord(path: string): Promise<void> {
-  await rm(path, { force: true });
-  await syncFolder(nodeFileSystem, dirname(path));
+  try {
+    await rm(path, { force: true });
+    await syncFolder(nodeFileSystem, dirname(path));
+  } catch (cause) {
+    throw unusableFolder(cause as Error);
+  }
+}
+
+/** Runs `change`, which reads a record and then writes it, while no other run can write that record in between. */
+export async function changeRecord(path: string, change: () => Promise<void>): Promise<void> {
+  const lock = await lockRecord(path);
+  try {
+    await change();
+  } finally {
+    // A lock that stays behind is stale once this process ends.
+    await lock?.release().catch(() => undefined);
+  }
+}
+
+/** Returns undefined if the folder does not exist yet or cannot hold a lock, as on some network shares. */
+async function lockRecord(path: string): Promise<FolderLock | undefined> {
+  for (let attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
+    try {
+      const lock = await FolderLock.take(`${path}.lock`);
+      if (lock !== undefined) return lock;
+    } catch {
+      return undefined;
+    }
+    await delay(LOCK_POLL_MS);
+  }
+  throw new UnusableFolderError(`Another run of this command holds its record ${path}. Continue or end that run.`);
 }
 
 function unusableFolder(cause: Error): RecordError {
