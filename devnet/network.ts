@@ -96,6 +96,8 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly endpointsOf?: (process: string, chain: Pick<LocalChain, "name" | "node">) => Promise<readonly string[]>;
   /** Module that every relayer loads first, see `ProcessPlace`. Default none. */
   readonly preload?: string;
+  /** The release that every relayer runs first, see `ProcessPlace`. Default: this checkout. */
+  readonly firstRelease?: string;
   /** Set to false to start no relayers. Messages are then not delivered, and batches are not certified. */
   readonly hasRelayers?: boolean;
   /** Module that the standalone sequencer loads first. Default none. */
@@ -209,7 +211,7 @@ async function startProcesses(
   operators: readonly LocalOperator[],
   stops: (() => Promise<void>)[],
 ): Promise<Processes> {
-  const { layer2 = false, onProgress } = options;
+  const { layer2 = false, onProgress, preload, firstRelease } = options;
   // If one fails to start, the others still start and must be stopped.
   const track = (starting: Promise<RelayerProcess>): Promise<RelayerProcess> => {
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
@@ -217,7 +219,7 @@ async function startProcesses(
   };
   const places = options.hasRelayers === false ? [] : await relayerPlaces(operators, options.postgres);
   const startRelayer = async (place: RelayerPlace): Promise<RelayerProcess> =>
-    startRelayerProcess(await configure(place, home, remote, options), { ...place.place, preload: options.preload });
+    startRelayerProcess(await configure(place, home, remote, options), { ...place.place, preload, firstRelease });
   // A site may already have players, so its relayers start one after another and leave them CPU time.
   const turns = options.sitePort === undefined ? undefined : new Mutex();
   const startRelayers = async (): Promise<readonly RelayerProcess[]> => {

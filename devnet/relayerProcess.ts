@@ -16,6 +16,8 @@ export interface ProcessPlace {
   readonly preload?: string | undefined;
   /** Additional environment variables. */
   readonly env?: NodeJS.ProcessEnv;
+  /** The folder of another release's built checkout, from which the process runs until it is restarted. */
+  readonly firstRelease?: string | undefined;
 }
 
 /** A relayer process. */
@@ -46,10 +48,12 @@ const REPOSITORY = resolve(__dirname, "..");
  */
 const CONTAINER_NODE = process.env.CONTAINER_NODE?.trim().split(/\s+/);
 
-const commandOf = async (program: keyof typeof COMMANDS): Promise<readonly string[]> =>
-  CONTAINER_NODE === undefined
-    ? [process.execPath, "--require", join(__dirname, "exitWithParent.cjs"), await builtProgram(program)]
-    : [...CONTAINER_NODE, `dist/bin/${program}.js`];
+async function commandOf(program: keyof typeof COMMANDS, release: string | undefined): Promise<readonly string[]> {
+  const bundle = `dist/bin/${program}.js`;
+  if (CONTAINER_NODE !== undefined) return [...CONTAINER_NODE, bundle];
+  const script = release === undefined ? await builtProgram(program) : join(release, bundle);
+  return [process.execPath, "--require", join(__dirname, "exitWithParent.cjs"), script];
+}
 
 /**
  * Starts the built relayer or site as a child process. Its configuration and log are written to the process's folder.
@@ -74,13 +78,14 @@ export async function startRelayerProcess(
     running = undefined;
     await ending?.end(signal);
   };
+  const startFrom = async (release?: string): Promise<void> => {
+    running ??= await run(operator, [...(await commandOf(program, release)), ...command, "--config", config], died);
+  };
   const relayer: RelayerProcess = {
     name,
     url,
     config,
-    start: async () => {
-      running ??= await run(operator, [...(await commandOf(program)), ...command, "--config", config], died);
-    },
+    start: () => startFrom(),
     // After SIGTERM, a site would wait for its real-time matches.
     stop: () => end(program === "site" ? "SIGINT" : "SIGTERM"),
     // A container's client cannot forward SIGKILL, so the program would keep running.
@@ -89,7 +94,7 @@ export async function startRelayerProcess(
     directory,
     isRunning: () => running !== undefined,
   };
-  await relayer.start();
+  await startFrom(operator.firstRelease);
   return relayer;
 }
 
