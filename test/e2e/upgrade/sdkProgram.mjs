@@ -1,5 +1,6 @@
 // A studio's program, written from the SDK guide of 3.0.0. It plays wagered games at a site and makes payments. Its
 // parent process names one of the steps below in each message, and gets the step's result back.
+/* global AbortController, AbortSignal, WebSocket, fetch */
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { nobleSignatures } from "cos-gamenet/keys";

@@ -152,8 +152,10 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
   it("lets two players chat, finish their game and withdraw after the leading sequencer's machine loses power", async () => {
     const [ada, bob] = players;
     // On a busy computer, the first machine may have lost its lease. SIGTERM hands the lead back.
-    if (await site.leads(SECOND))
-      await site.ready(FIRST).then(async () => process.kill(await pidOf(SECOND, "sequencer")));
+    if (await site.leads(SECOND)) {
+      await site.ready(FIRST);
+      process.kill(await pidOf(SECOND, "sequencer"));
+    }
     await until("the first machine leads", () => site.leads(FIRST), LONG_WAIT);
     await site.ready(SECOND);
     await cutPower(FIRST);
