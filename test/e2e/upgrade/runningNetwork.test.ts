@@ -167,7 +167,8 @@ describe(`A running network of ${RELEASE.version} that follows the upgrade guide
   });
 
   it("restarts all machines of the site together, with a leader and a standby", async () => {
-    const [leader, standby] = [...site.supervisors.values()] as [RelayerProcess, RelayerProcess];
+    const leader = site.supervisors.get(FIRST) as RelayerProcess;
+    const standby = site.supervisors.get(SECOND) as RelayerProcess;
     await standby.stop();
     await leader.stop();
     await step("move");
